@@ -3,8 +3,4 @@
 spring:
   profiles.active: local
   flyway.enabled: false
-  jpa:
-    database-platform: org.hibernate.dialect.PostgreSQLDialect
-    hibernate.ddl-auto: none
-    properties.hibernate.boot.allow_jdbc_metadata_access: false
 winemall.messaging.create-topics: false

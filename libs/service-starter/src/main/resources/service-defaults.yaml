@@ -81,13 +81,6 @@ spring:
         fail-on-numbers-for-enums: true
   mvc.problemdetails.enabled: false
   web.resources.add-mappings: false
-  jpa:
-    open-in-view: false
-    hibernate.ddl-auto: validate
-    properties:
-      hibernate.jdbc.batch_size: 50
-      hibernate.order_inserts: true
-      hibernate.order_updates: true
 
 server:
   shutdown: graceful
@@ -137,7 +130,6 @@ logging:
     org.apache.kafka: warn
     org.springframework.kafka: warn
     org.flywaydb: warn
-    org.hibernate: warn
     com.zaxxer.hikari: warn
 
 winemall:

@@ -5,8 +5,6 @@
   <logger name="io.lettuce" level="error"/>
   <logger name="org.apache.kafka" level="warn"/>
   <logger name="org.flywaydb" level="warn"/>
-  <logger name="org.hibernate" level="warn"/>
-  <logger name="org.hibernate.orm.jdbc.error" level="off"/>
   <logger name="org.springdoc" level="error"/>
   <logger name="org.springframework.kafka" level="warn"/>
   <logger name="reactor.netty" level="error"/>

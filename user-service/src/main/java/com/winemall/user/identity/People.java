@@ -48,6 +48,7 @@ class People {
         if (!member.isIdentified()) {
             var hash = secret.hmac(Purpose.IDENTITIES, person);
             member.identifyAsAdult(hash, changeAccount(hash));
+            members.update(member);
             log.atInfo().addKeyValue("customerId", id).log("member identified as an adult");
         }
         return member;

@@ -35,7 +35,9 @@ public class Administrators {
     /// @throws ProblemException `FORBIDDEN`
     public void lock(CustomerId administrator) {
         lock();
-        if (!members.existsByRoleAndId(Role.ADMIN, administrator.value())) {
+        if (members.findById(administrator.value())
+                .filter(it -> it.role() == Role.ADMIN)
+                .isEmpty()) {
             throw new ProblemException(
                     CommonProblem.FORBIDDEN, "You are no longer an administrator");
         }
@@ -43,8 +45,7 @@ public class Administrators {
 
     /// @throws ProblemException `LAST_ADMINISTRATOR`
     public void requireAnother(Member member) {
-        if (member.role() == Role.ADMIN
-                && !members.existsByRoleAndIdNot(Role.ADMIN, member.getId())) {
+        if (member.role() == Role.ADMIN && !members.hasAdministratorBesides(member.id())) {
             throw new ProblemException(
                     UserProblem.LAST_ADMINISTRATOR, "Make another member administrator first");
         }

@@ -96,7 +96,7 @@ class ConfirmEmailHandler {
             mailboxes.add(new EmailAddress(member.email()));
         }
         member.confirmEmail(email);
-        EmailTaken.unless(members::flush);
+        members.update(member);
         if (changed) {
             tokens.deleteAll(member.id());
             events.publishChange(member);

@@ -1,58 +1,35 @@
 package com.winemall.user.member;
 
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
-import jakarta.persistence.Access;
-import jakarta.persistence.AccessType;
-import jakarta.persistence.Column;
-import jakarta.persistence.Entity;
-import jakarta.persistence.EnumType;
-import jakarta.persistence.Enumerated;
-import jakarta.persistence.Id;
-import jakarta.persistence.Transient;
-import jakarta.persistence.Version;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.data.domain.Persistable;
 
-/// A member of the shop. The row is deleted when the member leaves.
-@Entity
-@Access(AccessType.FIELD)
-public class Member implements Persistable<UUID> {
+/// A member of the shop. A change is stored by [Members#update]. The row is deleted when the member
+/// leaves.
+public final class Member {
 
     private static final long FIRST_VERSION = 1;
 
-    @Id private UUID id;
-
+    private final UUID id;
+    private final Instant createdAt;
     private String email;
-
-    /// A generated column: the address in lower case, which is unique.
-    @Column(insertable = false, updatable = false)
-    private String emailKey;
-
     private String name;
     private String passwordHash;
-
-    @Enumerated(EnumType.STRING)
     private Language locale;
-
-    @Enumerated(EnumType.STRING)
     private Grade grade;
-
-    @Enumerated(EnumType.STRING)
     private Role role;
-
-    /// Read by the previous version instead of the role.
-    @SuppressWarnings("UnusedVariable")
-    private boolean administrator;
-
     private boolean emailConfirmed;
 
     /// The address without its tag, once confirmed. Unique: one mailbox confirms one account.
-    @SuppressWarnings("UnusedVariable") // The database's constraint reads it.
     private @Nullable String confirmedMailbox;
 
     private boolean adult;
@@ -60,46 +37,44 @@ public class Member implements Persistable<UUID> {
     /// HMAC of what the identification agency calls the person.
     private byte @Nullable [] identityHash;
 
-    private @Nullable Instant periodFrom;
-    private @Nullable Instant periodUntil;
+    private AccountPeriod period;
 
     /// Consumers of this member's events ignore an event with an older version.
-    @Version private long version;
-
-    private Instant createdAt;
-
-    /// Spares the select that an entity with an assigned id otherwise costs before its insert.
-    @Transient private boolean isNew;
-
-    @SuppressWarnings("NullAway.Init") // Hibernate sets the fields; no column is nullable.
-    protected Member() {}
+    private long version;
 
     Member(UUID id, NewMember wanted, Instant createdAt) {
         this.id = id;
+        this.createdAt = createdAt;
         this.email = wanted.email().value();
-        this.emailKey = wanted.email().key();
         this.name = wanted.name();
         this.passwordHash = wanted.passwordHash();
         this.locale = wanted.locale();
         this.grade = Grade.STANDARD;
         this.role = wanted.role();
-        this.administrator = wanted.role() == Role.ADMIN;
         this.emailConfirmed = wanted.verified();
-        this.adult = wanted.verified();
         this.confirmedMailbox = wanted.verified() ? wanted.email().mailbox() : null;
+        this.adult = wanted.verified();
+        this.period = AccountPeriod.UNLIMITED;
         this.version = FIRST_VERSION;
-        this.createdAt = createdAt;
-        this.isNew = true;
     }
 
-    @Override
-    public UUID getId() {
-        return id;
-    }
-
-    @Override
-    public boolean isNew() {
-        return isNew;
+    Member(ResultSet row) throws SQLException {
+        this.id = row.getObject("id", UUID.class);
+        this.createdAt = instant(row, "created_at");
+        this.email = row.getString("email");
+        this.name = row.getString("name");
+        this.passwordHash = row.getString("password_hash");
+        this.locale = Language.of(row.getString("locale"));
+        this.grade = Grade.valueOf(row.getString("grade"));
+        this.role = Role.valueOf(row.getString("role"));
+        this.emailConfirmed = row.getBoolean("email_confirmed");
+        this.confirmedMailbox = row.getString("confirmed_mailbox");
+        this.adult = row.getBoolean("adult");
+        this.identityHash = row.getBytes("identity_hash");
+        this.period =
+                new AccountPeriod(
+                        instantOrNull(row, "period_from"), instantOrNull(row, "period_until"));
+        this.version = row.getLong("version");
     }
 
     public CustomerId id() {
@@ -147,11 +122,11 @@ public class Member implements Persistable<UUID> {
     public void identifyAsAdult(byte[] hash, @Nullable Instant countsFrom) {
         adult = true;
         identityHash = hash.clone();
-        periodFrom = countsFrom;
+        countFrom(countsFrom);
     }
 
     public AccountPeriod period() {
-        return new AccountPeriod(periodFrom, periodUntil);
+        return period;
     }
 
     public long version() {
@@ -160,6 +135,18 @@ public class Member implements Persistable<UUID> {
 
     public Instant createdAt() {
         return createdAt;
+    }
+
+    @Nullable String confirmedMailbox() {
+        return confirmedMailbox;
+    }
+
+    byte @Nullable [] identityHash() {
+        return identityHash;
+    }
+
+    long incrementVersion() {
+        return ++version;
     }
 
     /// @return whether a value changed
@@ -182,8 +169,8 @@ public class Member implements Persistable<UUID> {
     }
 
     /// For an account whose mailbox belonged to another one before.
-    void countFrom(Instant from) {
-        periodFrom = from;
+    void countFrom(@Nullable Instant from) {
+        period = new AccountPeriod(from, period.until());
     }
 
     /// @param confirmed replaces the current address if it is another one
@@ -196,7 +183,6 @@ public class Member implements Persistable<UUID> {
     /// Effective with the next access token.
     public void changeRole(Role newRole) {
         role = newRole;
-        administrator = newRole == Role.ADMIN;
     }
 
     void changePassword(String newHash) {

@@ -86,7 +86,10 @@ class MemberController {
             content = @Content(schema = @Schema(implementation = Profile.class)))
     ResponseEntity<?> signUp(@Valid @RequestBody SignUp body, HttpServletRequest request) {
         var email = new EmailAddress(body.email());
-        var hash = members.existsByEmailKey(email.key()) ? null : passwords.hash(body.password());
+        var hash =
+                members.findByEmailKey(email.key()).isPresent()
+                        ? null
+                        : passwords.hash(body.password());
         return idempotency.once(
                 null,
                 request,

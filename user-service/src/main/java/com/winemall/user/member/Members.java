@@ -1,36 +1,147 @@
 package com.winemall.user.member;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.jdbc.SqlArrays.longs;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.Role;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import org.springframework.data.jpa.repository.Lock;
-import org.springframework.data.jpa.repository.Query;
-import org.springframework.data.repository.Repository;
+import org.postgresql.util.PSQLException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /// The members. [RegisterMembersHandler] adds them.
-public interface Members extends Repository<Member, UUID> {
+@Component
+public class Members {
 
-    List<Member> saveAll(Iterable<Member> members);
+    private static final String SELECT =
+            """
+            select id, email, name, password_hash, locale, grade, role, email_confirmed,
+                   confirmed_mailbox, adult, identity_hash, period_from, period_until, version,
+                   created_at
+            from member
+            """;
 
-    Optional<Member> findById(UUID id);
+    private static final Set<String> EMAIL_CONSTRAINTS =
+            Set.of("member_email_once", "member_mailbox_once");
+
+    private final JdbcClient jdbc;
+
+    Members(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    public Optional<Member> findById(UUID id) {
+        return find("where id = ?", id);
+    }
 
     /// @param key an [EmailAddress#key()]
-    Optional<Member> findByEmailKey(String key);
-
-    boolean existsByEmailKey(String key);
-
-    boolean existsByRoleAndId(Role role, UUID id);
-
-    boolean existsByRoleAndIdNot(Role role, UUID id);
+    public Optional<Member> findByEmailKey(String key) {
+        return find("where email_key = ?", key);
+    }
 
     /// Locks the row until the transaction ends. Each change of a member, and each login, does.
-    @Lock(LockModeType.PESSIMISTIC_WRITE)
-    @Query("from Member member where member.id = :id")
-    Optional<Member> lock(UUID id);
+    public Optional<Member> lock(UUID id) {
+        return find("where id = ? for no key update", id);
+    }
 
-    void delete(Member member);
+    private Optional<Member> find(String condition, Object value) {
+        return jdbc.sql(SELECT + condition)
+                .param(value)
+                .query((row, _) -> new Member(row))
+                .optional();
+    }
 
-    void flush();
+    boolean hasAdministratorBesides(CustomerId id) {
+        return jdbc.sql("select exists (select from member where role = 'ADMIN' and id <> :id)")
+                .param("id", id.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// The column `administrator` is read by the previous version instead of the role.
+    ///
+    /// @throws EmailTaken if one of the addresses belongs to a member
+    void add(List<Member> members) {
+        write(
+                jdbc.sql(
+                                """
+                                insert into member (id, email, name, password_hash, locale, grade, role,
+                                                    administrator, email_confirmed, confirmed_mailbox,
+                                                    adult, version, created_at)
+                                select *
+                                from unnest(:ids::uuid[], :emails::text[], :names::text[], :hashes::text[],
+                                            :locales::text[], :grades::text[], :roles::text[],
+                                            :administrators, :confirmed, :mailboxes::text[], :adults,
+                                            :versions, :times::timestamptz[])
+                                """)
+                        .param("ids", texts(members, Member::id))
+                        .param("emails", texts(members, Member::email))
+                        .param("names", texts(members, Member::name))
+                        .param("hashes", texts(members, Member::passwordHash))
+                        .param("locales", texts(members, member -> member.locale().code()))
+                        .param("grades", texts(members, Member::grade))
+                        .param("roles", texts(members, Member::role))
+                        .param(
+                                "administrators",
+                                booleans(members, member -> member.role() == Role.ADMIN))
+                        .param("confirmed", booleans(members, Member::emailConfirmed))
+                        .param("mailboxes", texts(members, Member::confirmedMailbox))
+                        .param("adults", booleans(members, Member::adult))
+                        .param("versions", longs(members, Member::version))
+                        .param("times", texts(members, Member::createdAt)));
+    }
+
+    /// Stores a locked member as its next version.
+    ///
+    /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
+    public void update(Member member) {
+        write(
+                jdbc.sql(
+                                """
+                                update member
+                                set email = :email, name = :name, password_hash = :hash, locale = :locale,
+                                    grade = :grade, role = :role, administrator = (:role = 'ADMIN'),
+                                    email_confirmed = :confirmed, confirmed_mailbox = :mailbox,
+                                    adult = :adult, identity_hash = :identity, period_from = :periodFrom,
+                                    version = :version
+                                where id = :id
+                                """)
+                        .param("id", member.id().value())
+                        .param("email", member.email())
+                        .param("name", member.name())
+                        .param("hash", member.passwordHash())
+                        .param("locale", member.locale().code())
+                        .param("grade", member.grade().name())
+                        .param("role", member.role().name())
+                        .param("confirmed", member.emailConfirmed())
+                        .param("mailbox", member.confirmedMailbox())
+                        .param("adult", member.adult())
+                        .param("identity", member.identityHash())
+                        .param("periodFrom", utc(member.period().from()))
+                        .param("version", member.incrementVersion()));
+    }
+
+    private static void write(JdbcClient.StatementSpec statement) {
+        try {
+            statement.update();
+        } catch (DuplicateKeyException e) {
+            if (e.getCause() instanceof PSQLException cause
+                    && cause.getServerErrorMessage() != null
+                    && EMAIL_CONSTRAINTS.contains(cause.getServerErrorMessage().getConstraint())) {
+                throw new EmailTaken();
+            }
+            throw e;
+        }
+    }
+
+    void delete(Member member) {
+        jdbc.sql("delete from member where id = :id").param("id", member.id().value()).update();
+    }
 }

@@ -71,13 +71,12 @@ class PaidOrderListener implements PollListener<OrderEvent> {
         orders.forEach((customer, order) ->
                 members.lock(customer.value())
                         .filter(Member::becomeVip)
-                        .ifPresent(member -> publish(member, order)));
+                        .ifPresent(member -> store(member, order)));
         return List.of();
     }
 
-    private void publish(Member member, OrderId order) {
-        // Increments the version for the event.
-        members.flush();
+    private void store(Member member, OrderId order) {
+        members.update(member);
         events.publish(
                 new CustomerBecameVip(member.id(), member.version(), order, clock.instant()));
         log.atInfo()

@@ -64,7 +64,7 @@ public class PasswordVerifier {
     public Member lock(VerifiedPassword verified) {
         var before = verified.member();
         attempts.succeeded(before.email(), verified.client());
-        return members.lock(before.getId())
+        return members.lock(before.id().value())
                 .filter(member -> member.passwordHash().equals(before.passwordHash()))
                 .orElseThrow(PasswordVerifier::badCredentials);
     }

@@ -34,10 +34,8 @@ public class RegisterMembersHandler {
     /// @throws EmailTaken if one of the addresses belongs to a member; then none is added
     public List<Member> handle(List<NewMember> wanted) {
         var now = clock.instant();
-        var added =
-                members.saveAll(
-                        wanted.stream().map(one -> new Member(ids.next(), one, now)).toList());
-        EmailTaken.unless(members::flush);
+        var added = wanted.stream().map(one -> new Member(ids.next(), one, now)).toList();
+        members.add(added);
         events.publish(
                 added.stream()
                         .map(member ->

@@ -96,6 +96,7 @@ class ResetPasswordController {
             tokens.find(body.token(), Purpose.RESET_PASSWORD);
             tokens.deleteAll(member.id());
             member.changePassword(hash);
+            members.update(member);
             sessions.endAll(member.id());
             log.atInfo().addKeyValue("customerId", member.id()).log("password reset");
         });

@@ -67,8 +67,9 @@ class UpdateProfileHandler {
                 member.changeProfile(
                         Objects.requireNonNullElse(update.name(), member.name()),
                         Objects.requireNonNullElse(update.locale(), member.locale()));
-        // Increments the version for the event.
-        members.flush();
+        if (changed || update.password() != null) {
+            members.update(member);
+        }
         if (changed) {
             events.publishChange(member);
         }

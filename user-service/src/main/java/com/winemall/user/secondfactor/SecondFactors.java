@@ -132,7 +132,7 @@ public class SecondFactors {
                         set confirmed = true, recovery_codes = :codes
                         where customer_id = :customer
                         """)
-                .param("customer", member.getId())
+                .param("customer", member.id().value())
                 .param("codes", codes.stream().map(this::hash).toArray(byte[][]::new))
                 .update();
         return codes;
@@ -173,7 +173,7 @@ public class SecondFactors {
                                         set last_step = :step
                                         where customer_id = :customer and last_step < :step
                                         """)
-                                .param("customer", member.getId())
+                                .param("customer", member.id().value())
                                 .param("step", step.getAsLong())
                                 .update()
                         == 1;
@@ -186,7 +186,7 @@ public class SecondFactors {
                                 set recovery_codes = array_remove(recovery_codes, :code)
                                 where customer_id = :customer and :code = any(recovery_codes)
                                 """)
-                        .param("customer", member.getId())
+                        .param("customer", member.id().value())
                         .param("code", hash(code))
                         .update()
                 == 1;

@@ -124,7 +124,7 @@ class StaffController {
                 roles.invite(
                         caller.id(), new EmailAddress(body.email()), body.role(), unknownPassword);
         return new StaffMember(
-                member.getId(),
+                member.id().value(),
                 member.email(),
                 member.name(),
                 body.role(),

@@ -100,7 +100,7 @@ class StaffRoles {
                                       invited_by = excluded.invited_by,
                                       expires_at = excluded.expires_at
                         """)
-                .param("id", member.getId())
+                .param("id", member.id().value())
                 .param("role", role.name())
                 .param("hash", Sha256.of(token.value()))
                 .param("by", invitedBy.value())
@@ -183,7 +183,7 @@ class StaffRoles {
                         values (:id, :customer, :from, :to, :by, :now)
                         """)
                 .param("id", ids.next())
-                .param("customer", member.getId())
+                .param("customer", member.id().value())
                 .param("from", member.role().name())
                 .param("to", to.name())
                 .param("by", changedBy.value())
@@ -196,6 +196,7 @@ class StaffRoles {
                 .addKeyValue("changedBy", changedBy)
                 .log("role changed");
         member.changeRole(to);
+        members.update(member);
     }
 
     private record Invitation(Role role, CustomerId invitedBy) {}
