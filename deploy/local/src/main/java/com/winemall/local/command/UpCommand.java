@@ -85,7 +85,7 @@ public final class UpCommand implements Runnable {
         context.parts().offerAll();
         out.println("Starting the mall:");
         start(context, out);
-        context.parts().recordStartCache();
+        context.parts().makeStartCaches();
         sayWhereThingsAre(context, out, (System.nanoTime() - began) / 1e9);
         if (foreground) {
             stay(context);

@@ -72,7 +72,7 @@ public record MallHome(Path project, Path directory) {
         }
     }
 
-    private static Path made(Path directory) {
+    static Path made(Path directory) {
         try {
             return Files.createDirectories(directory);
         } catch (IOException e) {

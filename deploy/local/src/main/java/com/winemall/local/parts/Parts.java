@@ -36,13 +36,10 @@ public final class Parts {
     private static final int KAFKA_PORT = 19092;
     private static final int KAFKA_CONTROLLER_PORT = 19093;
 
-    private static final String SIMULATORS = "deploy/simulators";
-
     /// The simulators of SES and the factory.
     private static final String OUTSIDE = "outside";
 
     private static final String PAYMENTS = "payments";
-    private static final int SIMULATORS_HEAP_MEGABYTES = 128;
 
     private final MallHome home;
     private final Settings settings;
@@ -56,8 +53,8 @@ public final class Parts {
         this(home, settings, true);
     }
 
-    /// @param usesStartCaches whether JVMs record and use a [StartCache], which pays off only if
-    ///   the mall is started more than once
+    /// @param usesStartCaches whether JVMs make and use a [StartCache], which pays off only if the
+    ///   mall is started more than once
     public Parts(MallHome home, Settings settings, boolean usesStartCaches) {
         this.home = home;
         this.settings = settings;
@@ -159,10 +156,9 @@ public final class Parts {
         scalable().forEach(service -> offer(service, instances(service)));
     }
 
-    /// Records the all-in-one program's start cache in the background, if there is none yet, with
-    /// the lowest priority. The running mall is not involved.
-    public void recordStartCache() {
-        programs.recordStartCache();
+    /// Makes the missing start caches in the background, from what the running parts have loaded.
+    public void makeStartCaches() {
+        programs.makeStartCaches();
     }
 
     /// The page on which the other parts can be killed. The shop does not need it.
@@ -212,9 +208,7 @@ public final class Parts {
                 "kafka",
                 List.of(KAFKA_PORT, KAFKA_CONTROLLER_PORT),
                 () ->
-                        programs.local(
-                                320,
-                                KafkaMain.class.getName(),
+                        programs.kafka(
                                 home.data().resolve("kafka").toString(),
                                 Integer.toString(KAFKA_PORT),
                                 Integer.toString(KAFKA_CONTROLLER_PORT)),
@@ -244,7 +238,6 @@ public final class Parts {
                 List.of(FAULT_PANEL_PORT),
                 () ->
                         programs.local(
-                                64,
                                 FAULT_PANEL_MAIN,
                                 home.project().toString(),
                                 home.directory().toString(),
@@ -257,12 +250,7 @@ public final class Parts {
         return jvm(
                 name,
                 ports,
-                () -> {
-                    var command = programs.module(SIMULATORS, SIMULATORS_HEAP_MEGABYTES);
-                    command.add("--data=" + home.data());
-                    command.addAll(List.of(arguments));
-                    return command;
-                },
+                () -> programs.simulators(arguments),
                 () ->
                         ports.stream()
                                 .allMatch(port -> Probe.answers(Roster.address(port) + "/health")));
@@ -290,7 +278,7 @@ public final class Parts {
     private boolean isRunning(String module) {
         var names =
                 switch (module) {
-                    case SIMULATORS -> List.of(OUTSIDE, PAYMENTS);
+                    case Programs.SIMULATORS -> List.of(OUTSIDE, PAYMENTS);
                     case Programs.ALL_IN_ONE -> scalable();
                     default -> List.of(module);
                 };

@@ -17,7 +17,8 @@ final class Programs {
     /// The module with the program that runs all services.
     static final String ALL_IN_ONE = "deploy/all-in-one";
 
-    private static final int ALL_IN_ONE_HEAP_MEGABYTES = 768;
+    /// The module with the simulators.
+    static final String SIMULATORS = "deploy/simulators";
 
     /// How long a service still serves requests after it was asked to stop. Several times longer
     /// than the gateway needs to read the changed list (`winemall.instances.read-every`), but
@@ -43,6 +44,9 @@ final class Programs {
     /// single JVM with all services needs the normal priority, or its code stays slow for minutes.
     private static final List<String> COMPILE_LATER =
             List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=5");
+
+    /// For JVMs that do little: optimising their code would cost more CPU and memory than it saves.
+    private static final String COMPILE_ONCE = "-XX:TieredStopAtLevel=1";
 
     private final MallHome home;
     private final Settings settings;
@@ -92,9 +96,7 @@ final class Programs {
     /// Each service has its own log file. The file of the process has only lines that belong to no
     /// service.
     List<String> allInOne() {
-        var options = allInOneOptions();
-        List<String> command = new ArrayList<>(options);
-        command.addAll(new StartCache(home, options).use());
+        var command = cached("all-in-one", allInOneOptions());
         command.add("-Dlogback.configurationFile=logback-files.xml");
         command.add("-Dwinemall.logs=" + home.logs());
         command.add(app(ALL_IN_ONE).mainClass());
@@ -102,23 +104,66 @@ final class Programs {
         return command;
     }
 
-    /// Records the all-in-one program's start cache in the background, if there is none yet, with
-    /// the lowest priority. The running mall is not involved.
-    void recordStartCache() {
-        if (settings.oneProcess() && usesStartCaches) {
-            new StartCache(home, allInOneOptions())
-                    .recordInBackground(List.of(app(ALL_IN_ONE).mainClass(), "--training"));
+    List<String> kafka(String... arguments) {
+        var command = cached("kafka", kafkaOptions());
+        command.add(KafkaMain.class.getName());
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    List<String> simulators(String... arguments) {
+        var command = cached("simulators", simulatorsOptions());
+        command.add(app(SIMULATORS).mainClass());
+        command.add("--data=" + home.data());
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /// The command that runs a small program of this module.
+    List<String> local(String mainClass, String... arguments) {
+        var command = options(heap(8, 16, 64), ownClassPath(), COMPILE_ONCE);
+        command.add(mainClass);
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /// Makes the start caches that are missing, in the background. The running mall is not
+    /// involved.
+    void makeStartCaches() {
+        if (!usesStartCaches) {
+            return;
+        }
+        new StartCache(home, "kafka", kafkaOptions()).makeInBackground();
+        new StartCache(home, "simulators", simulatorsOptions()).makeInBackground();
+        if (settings.oneProcess()) {
+            new StartCache(home, "all-in-one", allInOneOptions()).makeInBackground();
         }
     }
 
+    private List<String> cached(String program, List<String> options) {
+        List<String> command = new ArrayList<>(options);
+        if (usesStartCaches) {
+            command.addAll(new StartCache(home, program, options).use());
+        }
+        return command;
+    }
+
     private List<String> allInOneOptions() {
-        var options = options(ALL_IN_ONE_HEAP_MEGABYTES, app(ALL_IN_ONE).classPath());
         // With fewer than four processors the JVM has one thread that optimises code. Under load it
         // would need five minutes for that of all services.
-        if (Runtime.getRuntime().availableProcessors() < 4) {
-            options.add("-XX:CICompilerCount=3");
-        }
-        return options;
+        var compilers =
+                Runtime.getRuntime().availableProcessors() < 4
+                        ? new String[] {"-XX:CICompilerCount=3"}
+                        : new String[0];
+        return options(heap(96, 288, 768), app(ALL_IN_ONE).classPath(), compilers);
+    }
+
+    private static List<String> kafkaOptions() {
+        return options(heap(24, 88, 320), ownClassPath(), COMPILE_ONCE);
+    }
+
+    private List<String> simulatorsOptions() {
+        return options(heap(12, 40, 128), app(SIMULATORS).classPath(), COMPILE_ONCE);
     }
 
     List<String> allInOneSettings() {
@@ -136,7 +181,10 @@ final class Programs {
     }
 
     List<String> service(MallService service, int instance) {
-        var command = module(service.id, service.heapMegabytes);
+        var app = app(service.id);
+        var command = options(List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
+        command.addAll(COMPILE_LATER);
+        command.add(app.mainClass());
         command.add("--server.port=" + port(service, instance));
         command.add("--winemall.messaging.instance-id=" + service.id + "-" + instance);
         command.addAll(commonSettings());
@@ -192,34 +240,28 @@ final class Programs {
         return settings;
     }
 
-    /// The command that runs a module's jar, without the settings of the application.
-    List<String> module(String module, int heapMegabytes) {
-        var app = app(module);
-        return command(heapMegabytes, app.classPath(), app.mainClass());
-    }
-
-    /// The command that runs a class of this module.
-    List<String> local(int heapMegabytes, String mainClass, String... arguments) {
-        var command = command(heapMegabytes, System.getProperty("java.class.path"), mainClass);
-        command.addAll(List.of(arguments));
-        return command;
-    }
-
     private ServiceApp app(String module) {
         return apps.computeIfAbsent(
                 module, _ -> ServiceApp.of(home, module, isRunning.test(module)));
     }
 
-    private static List<String> command(int heapMegabytes, String classPath, String mainClass) {
-        List<String> command = new ArrayList<>(COMPILE_LATER);
-        command.addAll(options(heapMegabytes, classPath));
-        command.add(mainClass);
-        return command;
+    private static String ownClassPath() {
+        return System.getProperty("java.class.path");
     }
 
-    private static List<String> options(int heapMegabytes, String classPath) {
+    /// Sizes in megabytes. By itself the JVM would begin with a heap that fits the machine, not the
+    /// program, and fill it with garbage.
+    ///
+    /// @param young the part for new objects
+    private static List<String> heap(int young, int initial, int max) {
+        return List.of("-Xmn" + young + "m", "-Xms" + initial + "m", "-Xmx" + max + "m");
+    }
+
+    private static List<String> options(List<String> heap, String classPath, String... more) {
         List<String> options = new ArrayList<>(SMALL_JVM);
-        options.addAll(List.of("-Xmx" + heapMegabytes + "m", "-cp", classPath));
+        options.addAll(heap);
+        options.addAll(List.of(more));
+        options.addAll(List.of("-cp", classPath));
         return options;
     }
 }

@@ -1,89 +1,107 @@
 package com.winemall.local.parts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.UUID;
 
-/// The ahead-of-time cache of the all-in-one program: classes that were loaded and linked in one
-/// run, for all later runs.
+/// The classes that a program loads, parsed and linked once for all its later starts (class data
+/// sharing). A start without a cache lists its classes, and the cache is made from that list.
 final class StartCache {
 
-    /// Records classes, but no profiles. With profiles, the next start would first compile what was
-    /// busy during the recorded run, most of which it never needs again.
-    private static final List<String> RECORDING =
-            List.of(
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UnlockDiagnosticVMOptions",
-                    "-XX:-AOTRecordTraining");
+    /// Lists of classes end with this.
+    private static final String LIST = ".classes";
 
     private final MallHome home;
+    private final String program;
     private final List<String> options;
+    private final Path directory;
     private final Path cache;
-    private final Path key;
-    private final String fingerprint;
 
-    /// @param options of the JVM that uses the cache; one recorded with others is deleted
-    StartCache(MallHome home, List<String> options) {
+    /// @param options of the JVM, which end with its class path. Other options, other jars or
+    ///   another JVM need another cache.
+    StartCache(MallHome home, String program, List<String> options) {
         this.home = home;
+        this.program = program;
         this.options = options;
-        this.cache = home.startCaches().resolve("all-in-one.aot");
-        this.key = home.startCaches().resolve("all-in-one.key");
-        this.fingerprint = System.getProperty("java.vm.version") + options + RECORDING;
+        this.directory = home.startCaches().resolve(program).resolve(fingerprint(options));
+        this.cache = directory.resolve("classes.jsa");
     }
 
-    /// Further options, which use the cache if there is one.
+    /// Further options, which use the cache, or list the classes for it.
     List<String> use() {
-        try {
-            return isThere() ? quietly("-XX:AOTCache=" + cache) : List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        if (Files.exists(cache)) {
+            return List.of(
+                    "-XX:SharedArchiveFile=" + cache,
+                    // Mapped where it was made, it is not rewritten, and processes share its
+                    // memory.
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:ArchiveRelocationMode=0");
         }
+        if (Files.notExists(directory)) {
+            MallHome.deleteRecursively(home.startCaches().resolve(program));
+        }
+        return List.of("-XX:DumpLoadedClassList=" + MallHome.made(directory).resolve("%p" + LIST));
     }
 
-    /// Starts a JVM that records the cache and ends, unless there is a cache. It continues if this
-    /// process ends.
-    ///
-    /// @param program main class and arguments of a program that ends by itself
-    void recordInBackground(List<String> program) {
-        var part = new ProcessFile(home, cache.getFileName().toString());
+    /// Starts a JVM with the lowest priority that makes the cache and ends, if classes are listed
+    /// and there is no cache yet. It continues if this process ends.
+    void makeInBackground() {
+        var name = "start-cache-" + program;
+        var maker = new ProcessFile(home, name);
+        if (Files.exists(cache) || Files.notExists(directory) || maker.process().isPresent()) {
+            return;
+        }
+        // The cache gets its final name when it is complete.
+        var script = "nice -n 19 \"$@\" && mv \"$0.new\" \"$0\"";
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", script, cache.toString(), Programs.java()));
+        command.addAll(options);
         try {
-            if (isThere() || part.process().isPresent()) {
-                return;
-            }
-            Files.deleteIfExists(cache);
-            Files.writeString(key, fingerprint);
-            // The cache gets its final name when it is complete.
-            var recorded = cache + ".new";
-            var script = "nice -n 19 \"$@\" && mv '" + recorded + "' '" + cache + "'";
-            var command =
-                    Stream.of(
-                                    List.of("sh", "-c", script, "record", Programs.java()),
-                                    options,
-                                    RECORDING,
-                                    quietly("-XX:AOTCacheOutput=" + recorded),
-                                    program)
-                            .flatMap(List::stream)
-                            .toList();
-            var log = Redirect.to(home.log("start-cache").toFile());
+            command.addAll(
+                    List.of(
+                            "-Xshare:dump",
+                            "-XX:+AOTClassLinking",
+                            "-XX:SharedClassListFile=" + listedSoFar(),
+                            "-XX:SharedArchiveFile=" + cache + ".new"));
+            var log = Redirect.to(home.log(name).toFile());
             var process =
-                    new ProcessBuilder(command).redirectOutput(log).redirectError(log).start();
-            part.write(process.toHandle());
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(log)
+                            .start();
+            maker.write(process.toHandle());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private boolean isThere() throws IOException {
-        return Files.exists(cache)
-                && Files.exists(key)
-                && Files.readString(key).equals(fingerprint);
+    /// A copy of the longest list, without a last line that its JVM is still writing.
+    private Path listedSoFar() throws IOException {
+        try (var files = Files.list(directory)) {
+            var longest =
+                    files.filter(file -> file.toString().endsWith(LIST))
+                            .max(Comparator.comparingLong(file -> file.toFile().length()));
+            var text = longest.isPresent() ? Files.readString(longest.get()) : "";
+            return Files.writeString(
+                    directory.resolve("list"), text.substring(0, text.lastIndexOf('\n') + 1));
+        }
     }
 
-    private static List<String> quietly(String cache) {
-        return List.of(cache, "-Xlog:aot=off", "-Xlog:cds=off");
+    /// The JVM ignores a cache if a jar has another time of modification.
+    private static String fingerprint(List<String> options) {
+        var all = new StringBuilder(System.getProperty("java.vm.version")).append(options);
+        for (var jar : options.getLast().split(File.pathSeparator, -1)) {
+            all.append(new File(jar).lastModified());
+        }
+        return UUID.nameUUIDFromBytes(all.toString().getBytes(UTF_8)).toString();
     }
 }
