@@ -51,6 +51,8 @@ final class LogVerifier {
                     new ProcessBuilder(
                                     Path.of(System.getProperty("java.home"), "bin", "java")
                                             .toString(),
+                                    "-XX:TieredStopAtLevel=1",
+                                    "-XX:+UseSerialGC",
                                     PROGRAM.toString(),
                                     event,
                                     admissions.toString(),
