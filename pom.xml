@@ -104,7 +104,12 @@
     <winemall.classes>classes</winemall.classes>
     <!-- "containers" (by -Pcontainers) runs the same tests on Testcontainers -->
     <winemall.test.backends>embedded</winemall.test.backends>
-    <winemall.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto</winemall.test.jvm>
+    <!-- Most of a test JVM's life is its start: it neither optimises nor verifies classes, and new ones cause no full collection. -->
+    <winemall.test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=384m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</winemall.test.jvm>
+    <!-- The tags of the tests that run; see the profiles "slow" and "nightly". -->
+    <groups>(!slow | smoke) &amp; !nightly &amp; !timing</groups>
+    <!-- Modules are built in parallel: what their tests log is in target/*-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencyManagement>
@@ -428,6 +433,7 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Not marked as thread-safe, but it only notes the JDK for its own module: .mvn/jvm.config hides the warning. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>${maven-toolchains-plugin.version}</version>
@@ -458,6 +464,9 @@
                  one starts the toolchain's compiler each time, and tells it the same; that lives
                  for seconds, and one JIT compiler halves its processor time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms512m</arg>
+            <arg>-J-XX:MetaspaceSize=256m</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -494,14 +503,6 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Parameters,picocli.CommandLine.Spec -Xep:RequireExplicitNullMarking:ERROR -Xep:MissingSummary:OFF</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:MissingSummary:OFF</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -595,6 +596,24 @@
       </properties>
     </profile>
     <profile>
+      <!-- What "mvn verify" leaves to .ci/run: crashing processes, the browser, the whole mall. -->
+      <id>slow</id>
+      <properties>
+        <groups>slow &amp; !smoke &amp; !nightly &amp; !timing</groups>
+        <cyclonedx.skip>true</cyclonedx.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What .ci/run leaves to the night. Durations are measured, so one module at a time: -T 1 -->
+      <id>nightly</id>
+      <properties>
+        <groups>nightly | timing</groups>
+        <cyclonedx.skip>true</cyclonedx.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- One integration test: mvn verify -pl order-service -am -Dit=OrderingIT -->
       <id>one-integration-test</id>
       <activation>
@@ -604,6 +623,7 @@
       </activation>
       <properties>
         <it.test>${it}</it.test>
+        <groups>any() | none()</groups>
         <cyclonedx.skip>true</cyclonedx.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
@@ -620,13 +640,27 @@
       </build>
     </profile>
     <profile>
-      <!-- google-java-format does not run in a Maven on JDK 17. -->
-      <id>format</id>
+      <!-- google-java-format does not run in a Maven on JDK 17, and Error Prone would start anew for the tests of each module. -->
+      <id>more-checks</id>
       <activation>
         <jdk>[21,)</jdk>
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:MissingSummary:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>

@@ -56,7 +56,7 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - run: mvn --batch-mode --no-transfer-progress -Pcontainers -pl libs/service-starter,libs/first-come,order-service,coupon-service -am verify
+      - run: mvn --batch-mode --no-transfer-progress -T 1 -Pcontainers -Dgroups='any() | none()' -pl libs/service-starter,libs/first-come,order-service,coupon-service -am verify
 
   # Builds the images and tests the mall in containers.
   images:
@@ -73,7 +73,7 @@ jobs:
           cache: maven
       - run: deploy/images/build
       - run: docker pull --quiet postgres:18 && docker pull --quiet apache/kafka:4.2.1 && docker pull --quiet valkey/valkey:9
-      - run: mvn --batch-mode --no-transfer-progress -Pcontainers -pl deploy/local -am verify -Dtest=none -Dit.test=ComposeIT -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+      - run: mvn --batch-mode --no-transfer-progress -Pcontainers -pl deploy/local -am verify -Dit=ComposeIT
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: bills-of-materials

@@ -9,8 +9,7 @@ permissions:
   contents: read
 
 jobs:
-  # Tests that take too long for each change: kill each part and replace each service under load, with
-  # one and with two instances of each service.
+  # Kills each part alone and replaces each service under load, with one and with two instances of each service.
   kills-and-rolls:
     strategy:
       fail-fast: false
@@ -29,14 +28,13 @@ jobs:
           cache: maven
       - run: >-
           mvn --batch-mode --no-transfer-progress -pl deploy/local -am verify
-          -Dtest=none -Dit.test='KillIT,RollIT,RushKillIT,AllInOneKillIT' -Dmall.all=true
+          -Dit='KillIT,RollIT,RushKillIT,AllInOneKillIT' -Dmall.all=true
           -Dmall.rate=100 -Dmall.instances=${{ matrix.instances }}
-          -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
-  # The shop with programs that a merchant brings.
-  outside-programs:
+  # All tests tagged "nightly" or "timing", some with programs that a merchant brings.
+  nightly-tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -51,4 +49,4 @@ jobs:
           sudo /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           sudo apt-get install -y nginx caddy haproxy postgresql-client-18
           echo /usr/lib/postgresql/18/bin >>"$GITHUB_PATH"
-      - run: mvn --batch-mode --no-transfer-progress -pl deploy/local -am verify -Dit='BehindProxyIT,RestoreIT'
+      - run: mvn --batch-mode --no-transfer-progress --fail-at-end -T 1 -Pnightly verify

@@ -10,10 +10,12 @@ import com.winemall.coupon.redemption.CouponCommandHandler;
 import com.winemall.test.AddedColumns;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Claims and redemptions while a newer version's migration adds columns.
 @CouponServiceTest
+@Tag("nightly")
 class AddedColumnsIT {
 
     private final DataSource database;

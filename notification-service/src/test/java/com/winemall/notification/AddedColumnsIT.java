@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpMethod;
@@ -50,6 +51,7 @@ import org.springframework.transaction.support.TransactionOperations;
             "winemall.mail.ses.access-key=key",
             "winemall.mail.ses.secret-key=secret"
         })
+@Tag("nightly")
 class AddedColumnsIT {
 
     private static final SesServer SES = new SesServer();

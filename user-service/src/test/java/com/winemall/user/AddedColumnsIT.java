@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.test.AddedColumns;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sign-up, login and profiles while a newer version's migration adds columns.
 @UserServiceTest
+@Tag("nightly")
 class AddedColumnsIT {
 
     private final DataSource database;

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -15,6 +16,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 /// Members who have not confirmed their address or cannot log in, in a browser.
 @ShopTest
 @ExtendWith(Chromium.class)
+@Tag("slow")
 class ConfirmEmailIT {
 
     private static final String REFUSAL =

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 /// The operators' console in a real browser.
 @ShopTest
 @ExtendWith(Chromium.class)
+@Tag("slow")
 class ConsoleIT {
 
     private static final List<String> PAGES =
@@ -139,6 +141,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_stuck_order_is_found_explained_and_cancelled_with_the_keyboard_alone(Page page) {
         logIn(page, address);
         page.navigate(address + "/console");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 /// refuse; `SourcesTest` checks the calls against the providers' types.
 @ShopTest
 @ExtendWith(Chromium.class)
+@Tag("slow")
 class PaymentPagesIT {
 
     private static final String STRIPE = "https://js.stripe.com/**";

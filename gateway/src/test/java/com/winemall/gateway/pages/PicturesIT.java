@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 @ShopTest
 @ExtendWith(Chromium.class)
 @EnabledIfSystemProperty(named = "winemall.pictures.write", matches = "true")
+@Tag("slow")
 class PicturesIT {
 
     private static final Path PICTURES = Path.of("../docs/pictures");

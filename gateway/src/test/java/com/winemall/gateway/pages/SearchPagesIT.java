@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -13,6 +14,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 /// A Korean customer searches, in a browser.
 @ShopTest
 @ExtendWith(Chromium.class)
+@Tag("slow")
 class SearchPagesIT {
 
     private final FakeShop shop;

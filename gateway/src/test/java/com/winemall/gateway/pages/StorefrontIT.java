@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 /// The storefront in a real browser.
 @ShopTest
 @ExtendWith(Chromium.class)
+@Tag("slow")
 class StorefrontIT {
 
     private static final List<String> PAGES =
@@ -85,6 +87,7 @@ class StorefrontIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_wine_is_found_ordered_and_paid_with_the_keyboard_alone(Page page) {
         page.navigate(address);
         page.getByLabel("Search").focus();
@@ -112,6 +115,7 @@ class StorefrontIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_double_click_and_a_lost_answer_order_once(Page page) {
         logIn(page);
         int before = shop.orders.size();
@@ -135,6 +139,7 @@ class StorefrontIT {
     }
 
     @Test
+    @Tag("smoke")
     void a_reload_while_paying_pays_once(Page page) {
         logIn(page);
         page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_slow");

@@ -9,11 +9,13 @@ import com.winemall.test.ServiceTest;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Pools while a newer version's migration adds columns.
 @ServiceTest
+@Tag("nightly")
 class AddedColumnsIT {
 
     private final DataSource database;

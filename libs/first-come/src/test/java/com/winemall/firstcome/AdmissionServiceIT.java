@@ -595,6 +595,7 @@ class AdmissionServiceIT {
     }
 
     @Test
+    @Tag("slow")
     void a_queue_is_served_to_its_end_after_a_crash_in_between() {
         var pool = open(withQueue(1));
         int waiting = PoolScripts.CHUNK + 20;
@@ -635,6 +636,7 @@ class AdmissionServiceIT {
     }
 
     @Test
+    @Tag("slow")
     void a_pool_lost_by_redis_during_a_rush_is_rebuilt_from_postgresql() {
         var pool = open(withQueue(400));
         var lost = new AtomicBoolean();
@@ -866,6 +868,7 @@ class AdmissionServiceIT {
     }
 
     @Test
+    @Tag("timing")
     void idle_pools_cost_little() {
         var idle = Stream.generate(() -> open(withQueue(10))).limit(20).toList();
         idle.forEach(pool -> enter(pool, people(12)));

@@ -16,12 +16,14 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /// Random calls of the scripts and of a simple model must have the same results.
 @NeedsBackends
+@Tag("slow")
 class ScriptsAgainstModelIT {
 
     private static final int GAMES = 80;

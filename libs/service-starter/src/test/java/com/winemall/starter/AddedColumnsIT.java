@@ -12,11 +12,13 @@ import com.winemall.test.TestTopic;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// Messages, stored answers and dead letters while a newer version's migration adds columns.
 @ServiceTest
+@Tag("nightly")
 class AddedColumnsIT {
 
     private final DataSource database;

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -51,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Halts the service's process between commit, sending and offset commit, and restarts it. No
 /// message may be lost, and no effect repeated.
 @NeedsBackends
+@Tag("slow")
 class CrashIT {
 
     private static final TestService.TopicNames TOPICS = new TestService.TopicNames("crash.");

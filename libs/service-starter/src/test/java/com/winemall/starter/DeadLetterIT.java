@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -302,6 +303,7 @@ class DeadLetterIT {
     }
 
     @Test
+    @Tag("slow")
     void the_number_of_waiting_dead_letters_is_reported() {
         var key = UUID.randomUUID().toString();
         commands.sendRaw(key, "{}".getBytes(UTF_8), headers("1", "MakeCoffee"));

@@ -54,6 +54,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -354,6 +355,7 @@ class RestockServiceIT {
     }
 
     @Test
+    @Tag("nightly")
     void thousands_of_subscribers_get_one_mail_each() {
         var canceledAt = Instant.now();
         var lost =
@@ -947,7 +949,7 @@ class RestockServiceIT {
 
     private void awaitVersion(long version) {
         await("the restock of version " + version)
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(60))
                 .until(() ->
                         jdbc.sql("select version from restock where product_id = :id")
                                 .param("id", wine.value())

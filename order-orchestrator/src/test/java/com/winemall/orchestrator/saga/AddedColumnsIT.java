@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Sagas while a newer version's migration adds columns.
 @OrchestratorServiceTest
+@Tag("nightly")
 class AddedColumnsIT {
 
     private final DataSource database;

@@ -3,14 +3,14 @@ package com.winemall.local.command;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/// Kills the process of all services during 500 orders, 200 payments, and a sale event.
+/// Kills the servers and the process of all services during orders, payments and a sale event.
 @Tag(OpenMall.ONE_PROCESS)
+@Tag("slow")
 class AllInOneKillIT {
 
     @Nested
-    class OrdersAndPayments extends KillIT {}
+    class OrdersAndPayments extends KillsUnderLoad {}
 
-    @Tag("nightly")
     @Nested
     class ARush extends RushKillIT {}
 }

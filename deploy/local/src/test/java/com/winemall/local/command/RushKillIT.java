@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,7 @@ import tools.jackson.databind.JsonNode;
 ///
 /// Every build runs one case. `-Dmall.all=true` runs all of them, and `-Dmall.crowd=5000` sets the
 /// number of customers.
+@Tag("nightly")
 class RushKillIT {
 
     private static final int CROWD = Integer.getInteger("mall.crowd", 600);

@@ -8,31 +8,28 @@ import com.winemall.local.client.Customers;
 import com.winemall.local.client.Offers;
 import com.winemall.local.monitoring.Watched;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/// The traces, logs and metrics of the whole mall.
+/// The traces and metrics of the whole mall.
+@Tag(OpenMall.ONE_PROCESS)
+@Tag("slow")
 class WatchingIT {
 
     /// Long enough for a machine that is three times slower than usual.
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
-
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
@@ -42,7 +39,7 @@ class WatchingIT {
         var trace = randomHex(16);
         var root = randomHex(8);
         try (var collector = TraceCollector.at(endpoint)) {
-            buy(Map.of("traceparent", "00-" + trace + "-" + root + "-01"));
+            buy(MALL, Map.of("traceparent", "00-" + trace + "-" + root + "-01"));
 
             await().atMost(TIMEOUT)
                     .pollInterval(BETWEEN_LOOKS)
@@ -80,33 +77,8 @@ class WatchingIT {
     }
 
     @Test
-    void log_lines_about_an_order_have_its_id_and_its_trace_id() {
-        var trace = randomHex(16);
-        var order = buy(Map.of("traceparent", "00-" + trace + "-" + randomHex(8) + "-01"));
-
-        for (var service : List.of("order-service", "order-orchestrator")) {
-            var lines = linesAbout(order, service);
-            assertThat(lines).isNotEmpty();
-            assertThat(lines)
-                    .allSatisfy(line -> {
-                        assertThat(line.path("orderId").asString()).isEqualTo(order);
-                        assertThat(line.path("service").path("name").asString()).isEqualTo(service);
-                    });
-            assertThat(lines)
-                    .anySatisfy(
-                            line -> assertThat(line.path("traceId").asString()).isEqualTo(trace));
-        }
-        for (var service : MALL.parts().services()) {
-            assertThat(linesAbout(order, service.name()))
-                    .as(service.name())
-                    .allSatisfy(
-                            line -> assertThat(line.path("orderId").asString()).isEqualTo(order));
-        }
-    }
-
-    @Test
     void every_metric_of_dashboards_and_alerts_exists() {
-        buy(Map.of());
+        buy(MALL, Map.of());
         MALL.client().get("/api/audit", MALL.admin()).expect(200);
 
         await().atMost(TIMEOUT)
@@ -118,13 +90,13 @@ class WatchingIT {
     /// Places and pays an order with a coupon. It is large enough to make its customer VIP.
     ///
     /// @return its id
-    private String buy(Map<String, String> headers) {
-        var offers = new Offers(MALL.client(), MALL.admin());
-        var customer = Customers.make(1, MALL.admin()).getFirst();
+    static String buy(OpenMall mall, Map<String, String> headers) {
+        var offers = new Offers(mall.client(), mall.admin());
+        var customer = Customers.make(1, mall.admin()).getFirst();
         var coupon = offers.claim(offers.campaign("Watched", 10), customer);
         var wine = offers.wine("Watched", 1000);
         var order =
-                MALL.client()
+                mall.client()
                         .post(
                                 "/api/orders",
                                 customer.accessToken(),
@@ -140,8 +112,8 @@ class WatchingIT {
                         .asString();
         await().atMost(TIMEOUT)
                 .pollInterval(BETWEEN_LOOKS)
-                .until(() -> status(order, customer).equals("NOTPAYED"));
-        MALL.client()
+                .until(() -> status(mall, order, customer).equals("NOTPAYED"));
+        mall.client()
                 .post(
                         "/api/orders/" + order + "/payment",
                         customer.accessToken(),
@@ -150,20 +122,12 @@ class WatchingIT {
                 .expect(200, 202);
         await().atMost(TIMEOUT)
                 .pollInterval(BETWEEN_LOOKS)
-                .until(() -> status(order, customer).equals("PREPARING"));
+                .until(() -> status(mall, order, customer).equals("PREPARING"));
         return order;
     }
 
-    private List<JsonNode> linesAbout(String order, String service) {
-        try (var lines = Files.lines(MALL.home().log(service))) {
-            return lines.filter(line -> line.contains(order)).map(JSON::readTree).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private String status(String order, Customer customer) {
-        return MALL.client()
+    private static String status(OpenMall mall, String order, Customer customer) {
+        return mall.client()
                 .get("/api/orders/" + order, customer.accessToken())
                 .expect(200)
                 .body()
@@ -189,7 +153,7 @@ class WatchingIT {
         return all.toString();
     }
 
-    private static String randomHex(int bytes) {
+    static String randomHex(int bytes) {
         var random = new byte[bytes];
         new Random().nextBytes(random);
         return HexFormat.of().formatHex(random);

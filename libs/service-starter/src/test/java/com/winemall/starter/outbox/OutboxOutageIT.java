@@ -42,6 +42,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -52,6 +53,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// An outbox with its own database and broker, which can be stopped.
 @NeedsBackends
+@Tag("slow")
 class OutboxOutageIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
