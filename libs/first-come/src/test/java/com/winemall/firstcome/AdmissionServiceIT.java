@@ -53,6 +53,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
 @ServiceTest
+@Tag("slow")
 class AdmissionServiceIT {
 
     private final AdmissionService service;
@@ -595,7 +596,6 @@ class AdmissionServiceIT {
     }
 
     @Test
-    @Tag("slow")
     void a_queue_is_served_to_its_end_after_a_crash_in_between() {
         var pool = open(withQueue(1));
         int waiting = PoolScripts.CHUNK + 20;
@@ -636,7 +636,6 @@ class AdmissionServiceIT {
     }
 
     @Test
-    @Tag("slow")
     void a_pool_lost_by_redis_during_a_rush_is_rebuilt_from_postgresql() {
         var pool = open(withQueue(400));
         var lost = new AtomicBoolean();

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DataAccessException;
@@ -28,6 +29,7 @@ import org.springframework.test.context.DynamicPropertySource;
 /// Redis is killed during a rush and restarted from its append-only file, which may lack the last
 /// second.
 @ServiceTest
+@Tag("slow")
 class RedisRestartIT {
 
     @TempDir private static Path directory;

@@ -36,6 +36,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
 @ServiceTest
+@Tag("slow")
 class DeadLetterIT {
 
     private static final CustomerId ANNA = new CustomerId(UUID.randomUUID());
@@ -303,7 +304,6 @@ class DeadLetterIT {
     }
 
     @Test
-    @Tag("slow")
     void the_number_of_waiting_dead_letters_is_reported() {
         var key = UUID.randomUUID().toString();
         commands.sendRaw(key, "{}".getBytes(UTF_8), headers("1", "MakeCoffee"));

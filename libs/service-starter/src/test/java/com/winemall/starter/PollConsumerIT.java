@@ -30,6 +30,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
 @ServiceTest
+@Tag("slow")
 class PollConsumerIT {
 
     private final TestService.Notes notes;

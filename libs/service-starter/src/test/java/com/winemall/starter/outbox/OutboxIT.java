@@ -35,6 +35,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionOperations;
 
 @ServiceTest
+@Tag("slow")
 class OutboxIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
