@@ -158,7 +158,7 @@ public final class Decider {
     }
 
     private static Decision event(Saga saga, Transition transition, OrderEvent event) {
-        if (event.version() <= saga.orderVersion() && !isNewEnd(saga, event)) {
+        if (wasUsed(saga, event)) {
             return transition.repeated();
         }
         transition.orderVersion(Math.max(event.version(), saga.orderVersion()));
@@ -190,13 +190,20 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// The end of an order counts even if a newer event, such as the refund, arrived before it.
-    private static boolean isNewEnd(Saga saga, OrderEvent event) {
-        boolean ends =
-                event instanceof OrderCancelRequested
-                        || (event instanceof PaymentTimedOut
-                                && saga.state() == SagaState.ORDER_COMPLETED);
-        return ends && saga.cancellation() == null;
+    /// Versions alone do not tell. An authorisation or the end of an order counts even if a newer
+    /// event, such as an extension or the refund, arrived before it; and a repeated authorisation
+    /// has the order's present version.
+    private static boolean wasUsed(Saga saga, OrderEvent event) {
+        boolean isOld = event.version() <= saga.orderVersion();
+        var state = saga.state();
+        if (event instanceof PaymentAuthorized
+                && (state == SagaState.COMMIT_STOCK || state == SagaState.ORDER_PAID)) {
+            return true;
+        }
+        if (event instanceof PaymentAuthorized || event instanceof PaymentTimedOut) {
+            return isOld && state != SagaState.ORDER_COMPLETED;
+        }
+        return isOld && !(event instanceof OrderCancelRequested && saga.cancellation() == null);
     }
 
     private static void paymentAuthorized(Saga saga, Transition transition) {

@@ -911,6 +911,31 @@ class DeciderTest {
         throw new AssertionError("not called");
     }
 
+    @Test
+    void an_authorisation_counts_although_a_later_extension_has_overtaken_it() {
+        var order = anOrder();
+        var saga =
+                event(
+                                completed(order),
+                                new PaymentExtended(order.orderId(), 3, HELD_UNTIL, HELD_UNTIL))
+                        .saga();
+
+        var decision = event(saga, authorized(order));
+
+        assertThat(decision.saga().state()).isEqualTo(SagaState.COMMIT_STOCK);
+    }
+
+    @Test
+    void an_authorisation_that_is_repeated_with_a_newer_version_gets_the_same_answer() {
+        var order = anOrder();
+        var committing = event(completed(order), authorized(order));
+        var paid = reply(committing.saga(), committed(order));
+        var again = new PaymentAuthorized(order.orderId(), 3, NOON);
+
+        assertThat(event(committing.saga(), again).messages()).isEqualTo(committing.messages());
+        assertThat(event(paid.saga(), again).messages()).isEqualTo(paid.messages());
+    }
+
     // Given.
 
     private Saga started(OrderPlaced order) {
