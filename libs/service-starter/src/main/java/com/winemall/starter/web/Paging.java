@@ -29,6 +29,13 @@ public record Paging(
         return (long) page * size;
     }
 
+    /// For lists that are read by `page` only.
+    public void refuseAfter() {
+        if (after != null) {
+            throw ProblemException.invalid("after", "is not known to this list: use page");
+        }
+    }
+
     /// The answer if `after` is not the id of a row in the list.
     public static ProblemException unknownAfter() {
         return ProblemException.invalid("after", "must be the id of a row in this list");
