@@ -1,0 +1,46 @@
+package com.winemall.starter.messaging;
+
+import com.winemall.contracts.Message;
+import com.winemall.contracts.Topic;
+import java.util.List;
+
+/// A listener for messages that are not urgent and get no answer. It handles those of a poll
+/// together.
+public abstract class BatchListener<M extends Message> implements PollListener<M> {
+
+    private final Topic<M> topic;
+    private final String name;
+
+    protected BatchListener(Topic<M> topic, String name) {
+        this.topic = topic;
+        this.name = name;
+    }
+
+    protected abstract void handle(List<M> messages);
+
+    /// Those of the messages that have this type.
+    protected static <T> List<T> only(Class<T> type, List<? super T> messages) {
+        return messages.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    @Override
+    public Topic<M> topic() {
+        return topic;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BATCHED;
+    }
+
+    @Override
+    public List<Outgoing> onPoll(List<Received<M>> poll) {
+        handle(poll.stream().map(Received::message).toList());
+        return List.of();
+    }
+}
