@@ -1,6 +1,10 @@
 package com.winemall.order;
 
-import com.winemall.order.payment.PaymentMode;
+import com.winemall.order.core.FulfilmentSettings;
+import com.winemall.order.core.OrderSettings;
+import com.winemall.order.core.OrderTimes;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentSettings;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.Retention;
 import com.winemall.settings.ShopCurrency;
@@ -32,6 +36,15 @@ public class OrderApplication {
     @Bean
     PaymentMode paymentMode(ShopCurrency shop, Trial trial) {
         return new PaymentMode(shop.currency().getCurrencyCode(), trial.trial());
+    }
+
+    @Bean
+    OrderSettings orderSettings(
+            OrderTimes times,
+            FulfilmentSettings fulfilment,
+            PaymentSettings payments,
+            PaymentMode mode) {
+        return new OrderSettings(times, fulfilment, payments, mode);
     }
 
     @Bean

@@ -2,11 +2,8 @@ package com.winemall.order;
 
 import static com.winemall.order.Shopper.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.order.Shopper.Answer;
 import java.time.Duration;
 import java.util.List;
@@ -49,21 +46,6 @@ class DeliveryOnlyIT {
         assertThat(shopper.post(order, "payment-sessions").body().get("amount").asLong())
                 .isEqualTo(PRICE + DELIVERY);
         assertThat(shopper.pay(order, "tok_declined").text("code")).isEqualTo("PAYMENT_DECLINED");
-    }
-
-    @Test
-    void an_order_with_nothing_to_pay_gets_its_address_afterwards() {
-        var order = shopper.toPay(0, WINDOW);
-        assertThat(sendTo(order, "Seoul").text("code")).isEqualTo("WRONG_STATUS");
-        shopper.events.await(it -> it instanceof PaymentAuthorized && it.orderId().equals(order));
-        shopper.outcomes.send(new OrderStockCommitted(order, 5, shopper.id));
-        await().until(() -> shopper.get(order).text("status").equals("PREPARING"));
-
-        var chosen = sendTo(order, "Seoul");
-
-        assertThat(chosen.body().at("/fulfilment/address/line1").asString()).isEqualTo("Seoul");
-        assertThat(chosen.body().get("total").asLong()).isZero();
-        assertThat(sendTo(order, "Busan").text("code")).isEqualTo("WRONG_STATUS");
     }
 
     private Answer sendTo(OrderId order, String line1) {

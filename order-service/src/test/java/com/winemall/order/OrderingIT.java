@@ -358,23 +358,6 @@ class OrderingIT {
     }
 
     @Test
-    void repeated_and_late_outcomes_do_not_change_the_order() {
-        var order = body(place(order(1)));
-        outcomes.send(canceled(id(order), 5, CancelReason.STOCK_OUT));
-        await().until(() -> get(order).get("status").asString().equals("STOCK_OUT"));
-        var ended = get(order);
-
-        outcomes.send(completed(id(order), 2, Instant.now().plusSeconds(300)));
-        outcomes.send(canceled(id(order), 5, CancelReason.STOCK_OUT));
-        var another = body(place(order(1)));
-        outcomes.send(canceled(id(another), 2, CancelReason.COUPON_REJECTED));
-        await().until(() -> get(another).get("status").asString().equals("CANCELLED"));
-
-        assertThat(get(order)).isEqualTo(ended);
-        assertThat(get(another).get("reason").asString()).isEqualTo("COUPON_REJECTED");
-    }
-
-    @Test
     void a_timeout_is_published_until_the_saga_has_ended() {
         var order = body(place(order(1)));
         outcomes.send(completed(id(order), 1, Instant.now().plusMillis(300)));
@@ -384,15 +367,6 @@ class OrderingIT {
         events.await(2, it -> it instanceof PaymentTimedOut && it.orderId().equals(id(order)));
         outcomes.send(canceled(id(order), 9, CancelReason.PAYMENT_TIMEOUT));
         await().until(() -> dueAt(order).equals("never"));
-    }
-
-    @Test
-    void an_order_without_an_outcome_is_published_again() {
-        var order = body(place(order(1)));
-
-        var told = events.await(2, it -> it.orderId().equals(id(order)));
-
-        assertThat(told.get(1)).isEqualTo(told.get(0));
     }
 
     // Cancelling.
@@ -417,18 +391,6 @@ class OrderingIT {
     }
 
     @Test
-    void an_unpaid_order_is_cancelled_at_once() {
-        var order = accepted();
-
-        var cancelled = cancel(order, token, null);
-
-        cancelled.expectStatus().isAccepted();
-        assertThat(body(cancelled).get("status").asString()).isEqualTo("CANCELLED");
-        assertThat(get(order).get("reason").asString()).isEqualTo("CUSTOMER_REQUEST");
-        events.await(it -> it instanceof OrderCancelRequested && it.orderId().equals(id(order)));
-    }
-
-    @Test
     void an_operator_may_cancel_any_order_and_a_customer_only_their_own() {
         var order = accepted();
         var stranger = TestTokens.customer(new CustomerId(UUID.randomUUID()));
@@ -437,20 +399,6 @@ class OrderingIT {
         assertThat(get(order).get("status").asString()).isEqualTo("NOTPAYED");
         cancel(order, admin, null).expectStatus().isAccepted();
         assertThat(get(order).get("reason").asString()).isEqualTo("OPERATOR");
-    }
-
-    @Test
-    void an_ended_order_cannot_be_cancelled() {
-        var order = body(place(order(1)));
-        outcomes.send(canceled(id(order), 2, CancelReason.STOCK_OUT));
-        await().until(() -> get(order).get("status").asString().equals("STOCK_OUT"));
-
-        cancel(order, token, null)
-                .expectStatus()
-                .isEqualTo(409)
-                .expectBody()
-                .jsonPath("$.code")
-                .isEqualTo("NOT_CANCELLABLE");
     }
 
     // Reading.

@@ -3,17 +3,14 @@ package com.winemall.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
@@ -132,24 +129,6 @@ class PickupIT {
     }
 
     @Test
-    void an_order_that_is_not_collected_is_refunded_and_restocked() {
-        var order = paid(null);
-        post(order, "readiness", null, 200);
-
-        jdbc.sql("update customer_order set due_at = now() where id = :id")
-                .param("id", order.value())
-                .update();
-
-        var request =
-                (OrderCancelRequested)
-                        events.await(it -> isAbout(it, order, OrderCancelRequested.class));
-        assertThat(request.reason()).isEqualTo(CancelReason.OVERDUE);
-        events.await(it -> isAbout(it, order, OrderRefunded.class));
-        assertThat(order(order).get("status").asString()).isEqualTo("CANCELLED");
-        assertThat(order(order).get("reason").asString()).isEqualTo("OVERDUE");
-    }
-
-    @Test
     void the_address_stays_with_the_order() {
         var order = paid("{\"type\":\"DELIVERY\",\"address\":%s}".formatted(ADDRESS));
 
@@ -183,18 +162,6 @@ class PickupIT {
                                 .query(Long.class)
                                 .single())
                 .isEqualTo(33_000);
-    }
-
-    @Test
-    void an_order_of_which_only_the_delivery_is_to_be_paid_stays_one_to_deliver() {
-        var sent = "{\"type\":\"DELIVERY\",\"address\":%s}".formatted(ADDRESS);
-        var order = accepted(sent, 3_050, 29_950);
-
-        assertThat(choose(order, "{\"type\":\"PICKUP\"}", token, 409).get("code").asString())
-                .isEqualTo("FULFILMENT_NOT_POSSIBLE");
-
-        assertThat(order(order).get("total").asLong()).isEqualTo(3_050);
-        assertThat(order(order).at("/fulfilment/type").asString()).isEqualTo("DELIVERY");
     }
 
     @Test

@@ -13,12 +13,12 @@ import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.firstcome.Admission;
 import com.winemall.firstcome.PoolOwner;
 import com.winemall.firstcome.QueuePosition;
+import com.winemall.order.core.LineItem;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderTimes;
 import com.winemall.order.live.CustomerUpdate;
 import com.winemall.order.live.Frame;
 import com.winemall.order.live.LiveBroadcast;
-import com.winemall.order.ordering.LineItem;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderTimes;
 import com.winemall.order.ordering.PlaceOrderHandler;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
@@ -83,18 +83,14 @@ class EventAdmissions implements PoolOwner {
 
     private Order order(Admission admission, Instant now) {
         var event = eventOf(admission.poolId());
-        return Order.placed(
+        return Order.admitted(
                 new OrderId(admission.reference()),
                 new CustomerId(admission.person()),
-                List.of(LineItem.ordered(event.plan().productId(), admission.quantity(), null)),
-                null,
+                LineItem.ordered(event.plan().productId(), admission.quantity(), null),
                 admission.fromQueue() ? WhenOutOfStock.RESERVE : WhenOutOfStock.CANCEL,
                 event.id(),
                 times,
-                now,
-                null,
-                null,
-                null);
+                now);
     }
 
     private static EntryDecided admission(Admission admission, Instant now) {

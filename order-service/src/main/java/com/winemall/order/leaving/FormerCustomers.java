@@ -6,19 +6,14 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.Departures;
-import com.winemall.order.ordering.CancelOrderHandler;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.Orders;
+import com.winemall.order.core.Order;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.settings.Retention;
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.messaging.PollListener;
-import com.winemall.starter.messaging.PollMode;
-import com.winemall.starter.messaging.Received;
+import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -36,47 +31,30 @@ import org.springframework.stereotype.Component;
 /// Deletes addresses and notes in their orders: of paid orders when the time is over for which
 /// contracts have to be kept, of others at once.
 @Component
-class FormerCustomers implements PollListener<UserEvent> {
+class FormerCustomers extends BatchListener<UserEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(FormerCustomers.class);
     private static final Order.Cancellation LEFT =
             new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
 
     private final JdbcClient jdbc;
-    private final Orders orders;
-    private final CancelOrderHandler cancelling;
+    private final OrderBatches batches;
     private final Departures departures;
     private final Retention retention;
     private final Clock clock;
 
     FormerCustomers(
             JdbcClient jdbc,
-            Orders orders,
-            CancelOrderHandler cancelling,
+            OrderBatches batches,
             Departures departures,
             Retention retention,
             Clock clock) {
+        super(Topics.USER_EVENTS, "leaving");
         this.jdbc = jdbc;
-        this.orders = orders;
-        this.cancelling = cancelling;
+        this.batches = batches;
         this.departures = departures;
         this.retention = retention;
         this.clock = clock;
-    }
-
-    @Override
-    public Topic<UserEvent> topic() {
-        return Topics.USER_EVENTS;
-    }
-
-    @Override
-    public String name() {
-        return "leaving";
-    }
-
-    @Override
-    public PollMode pollMode() {
-        return PollMode.BATCHED;
     }
 
     @Override
@@ -85,11 +63,10 @@ class FormerCustomers implements PollListener<UserEvent> {
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<UserEvent>> poll) {
-        var left = poll.stream().map(received -> (CustomerLeft) received.message()).toList();
-        orders.lock(add(left)).values().forEach(order -> cancelling.cancel(order, LEFT));
+    protected void handle(List<UserEvent> events) {
+        var left = only(CustomerLeft.class, events);
+        batches.changeAll(add(left), batch -> batch.all().forEach(order -> order.cancel(LEFT)));
         departures.add(left.stream().map(customer -> customer.customerId().value()).toList());
-        return List.of();
     }
 
     /// @return their orders that are not paid

@@ -1,57 +1,38 @@
 package com.winemall.order.live;
 
-import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
 import com.winemall.order.live.Frame.Kind;
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.messaging.PollListener;
-import com.winemall.starter.messaging.PollMode;
-import com.winemall.starter.messaging.Received;
+import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
 /// Forwards results of coupon claims to the customers' sessions.
 @Component
-class CouponEventListener implements PollListener<CouponEvent> {
+class CouponEventListener extends BatchListener<CouponEvent> {
 
     private final LiveBroadcast broadcast;
     private final Clock clock;
 
     CouponEventListener(LiveBroadcast broadcast, Clock clock) {
+        super(Topics.COUPON_EVENTS, "live");
         this.broadcast = broadcast;
         this.clock = clock;
     }
 
-    @Override
-    public Topic<CouponEvent> topic() {
-        return Topics.COUPON_EVENTS;
-    }
-
-    @Override
-    public String name() {
-        return "live";
-    }
-
-    @Override
-    public PollMode pollMode() {
-        return PollMode.BATCHED;
-    }
-
     /// Skips old events: a replayed topic has many.
     @Override
-    public List<Outgoing> onPoll(List<Received<CouponEvent>> poll) {
+    protected void handle(List<CouponEvent> events) {
         var since = clock.instant().minus(LiveSettings.RECENT);
         broadcast.announce(
-                poll.stream()
-                        .map(received -> update(received.message()))
+                events.stream()
+                        .map(CouponEventListener::update)
                         .filter(update -> update.frame().at().isAfter(since))
                         .toList());
-        return List.of();
     }
 
     /// The status is the `outcome` of coupon-service's claim answer. The coupon code is a secret

@@ -1,9 +1,9 @@
 package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
 import com.winemall.order.live.Frame.Kind;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
 import java.util.List;
 import java.util.UUID;
 

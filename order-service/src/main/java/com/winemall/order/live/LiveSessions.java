@@ -2,7 +2,7 @@ package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.ordering.Order;
+import com.winemall.order.core.Order;
 import com.winemall.order.ordering.OrderChangeListener;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package com.winemall.order.ordering;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.core.Order;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import java.time.Duration;

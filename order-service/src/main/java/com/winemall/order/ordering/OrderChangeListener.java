@@ -2,6 +2,7 @@ package com.winemall.order.ordering;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Order;
 
 /// Learns of every change of an order by any instance. Changes may arrive twice and out of order;
 /// the version tells which is newer. Calls come one after the other.

@@ -2,6 +2,7 @@ package com.winemall.order.ordering;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Order;
 import com.winemall.order.notifications.NotificationListener;
 import com.winemall.order.notifications.PostgresNotifications;
 import com.winemall.starter.FreshIds;
@@ -14,7 +15,7 @@ import org.springframework.stereotype.Component;
 /// Tells all instances of this service which orders have changed. Listeners on this instance are
 /// called directly after the commit.
 @Component
-public class OrderChanges implements NotificationListener {
+class OrderChanges implements NotificationListener {
 
     private static final String CHANNEL = "order_changed";
 
@@ -34,7 +35,7 @@ public class OrderChanges implements NotificationListener {
     }
 
     /// Takes effect with the commit of the transaction under way.
-    public void announce(Collection<Order> changed) {
+    void announce(Collection<Order> changed) {
         if (changed.isEmpty()) {
             return;
         }

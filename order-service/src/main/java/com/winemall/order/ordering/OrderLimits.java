@@ -3,6 +3,7 @@ package com.winemall.order.ordering;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.core.Order;
 import com.winemall.order.ordering.PlaceOrder.Outcome;
 import com.winemall.order.ordering.UnpaidOrders.Reserver;
 import com.winemall.order.ordering.UnpaidOrders.Unpaid;

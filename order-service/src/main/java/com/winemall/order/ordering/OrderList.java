@@ -1,6 +1,8 @@
 package com.winemall.order.ordering;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;

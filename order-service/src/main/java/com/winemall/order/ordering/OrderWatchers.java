@@ -2,6 +2,8 @@ package com.winemall.order.ordering;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package com.winemall.order.ordering;
 
+import com.winemall.order.core.Order;
 import com.winemall.starter.idempotency.StoredAnswer;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

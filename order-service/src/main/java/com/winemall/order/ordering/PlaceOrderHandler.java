@@ -1,12 +1,12 @@
 package com.winemall.order.ordering;
 
+import com.winemall.order.core.Order;
 import com.winemall.order.ordering.PlaceOrder.Outcome;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
 import com.winemall.starter.idempotency.IdempotencyKey;
 import com.winemall.starter.idempotency.StoredAnswer;
 import com.winemall.starter.idempotency.StoredAnswers;
-import com.winemall.starter.outbox.Outbox;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -30,27 +28,21 @@ public class PlaceOrderHandler implements CommitOwner {
 
     private static final int QUEUE_MAX = 5_000;
 
-    private static final Logger log = LoggerFactory.getLogger(PlaceOrderHandler.class);
-
-    private final Orders orders;
+    private final OrderBatches batches;
     private final StoredAnswers answers;
-    private final Outbox outbox;
-    private final OrderAnnouncements announcements;
+
     private final OrderLimits limits;
     private final GroupCommit<PlaceOrder, Outcome> commits;
     private final Set<IdempotencyKey> underWay = ConcurrentHashMap.newKeySet();
 
     PlaceOrderHandler(
-            Orders orders,
+            OrderBatches batches,
             StoredAnswers answers,
-            Outbox outbox,
-            OrderAnnouncements announcements,
             OrderLimits limits,
             TransactionOperations transaction) {
-        this.orders = orders;
+        this.batches = batches;
         this.answers = answers;
-        this.outbox = outbox;
-        this.announcements = announcements;
+
         this.limits = limits;
         this.commits =
                 new GroupCommit<>(
@@ -128,11 +120,7 @@ public class PlaceOrderHandler implements CommitOwner {
     /// Places orders without a check of limits, in the transaction under way. Sale events have
     /// limits of their own.
     public void placeAdmitted(Collection<Order> admitted) {
-        orders.insert(admitted);
-        outbox.add(admitted.stream().map(announcements::placed).toList());
-        for (var order : admitted) {
-            log.atInfo().addKeyValue("orderId", order.id()).log("order placed");
-        }
+        batches.place(admitted);
     }
 
     private StoredAnswer earlier(StoredAnswer answer) {

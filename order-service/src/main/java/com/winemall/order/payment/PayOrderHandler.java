@@ -1,32 +1,30 @@
 package com.winemall.order.payment;
 
-import com.winemall.contracts.OrderId;
-import com.winemall.order.ordering.FulfilmentSettings;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderBatch;
+import com.winemall.order.core.OrderSettings;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.PayOrder;
+import com.winemall.order.core.PayOrder.Outcome;
+import com.winemall.order.core.Payment;
+import com.winemall.order.core.PaymentProvider.ActionRequired;
+import com.winemall.order.core.PaymentProvider.Authorized;
+import com.winemall.order.core.PaymentProvider.Charged;
+import com.winemall.order.core.PaymentProvider.Declined;
+import com.winemall.order.core.PaymentProvider.NotDone;
+import com.winemall.order.core.PaymentProvider.Rejected;
+import com.winemall.order.core.PaymentProvider.Unknown;
+import com.winemall.order.core.PaymentRules;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.ordering.OrderWatchers;
 import com.winemall.order.ordering.Orders;
-import com.winemall.order.payment.PayOrder.Outcome;
-import com.winemall.order.payment.PaymentProvider.ActionRequired;
-import com.winemall.order.payment.PaymentProvider.Authorized;
-import com.winemall.order.payment.PaymentProvider.Charged;
-import com.winemall.order.payment.PaymentProvider.Declined;
-import com.winemall.order.payment.PaymentProvider.NotDone;
-import com.winemall.order.payment.PaymentProvider.Rejected;
-import com.winemall.order.payment.PaymentProvider.Unknown;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -40,35 +38,30 @@ public class PayOrderHandler implements CommitOwner {
     private static final Duration LINGER = Duration.ofMillis(5);
     private static final int QUEUE_MAX = 5_000;
 
-    private static final Logger log = LoggerFactory.getLogger(PayOrderHandler.class);
-
     private final Orders orders;
-    private final Payments payments;
+    private final OrderBatches batches;
     private final OrderWatchers watchers;
     private final PaymentCalls calls;
     private final PaymentSettlement settlement;
-    private final PaymentSettings settings;
-    private final FulfilmentSettings fulfilment;
+    private final OrderSettings settings;
     private final Clock clock;
     private final GroupCommit<PayOrder, Optional<Started>> commits;
 
     PayOrderHandler(
             Orders orders,
-            Payments payments,
+            OrderBatches batches,
             OrderWatchers watchers,
             PaymentCalls calls,
             PaymentSettlement settlement,
-            PaymentSettings settings,
-            FulfilmentSettings fulfilment,
+            OrderSettings settings,
             TransactionOperations transaction,
             Clock clock) {
         this.orders = orders;
-        this.payments = payments;
+        this.batches = batches;
         this.watchers = watchers;
         this.calls = calls;
         this.settlement = settlement;
         this.settings = settings;
-        this.fulfilment = fulfilment;
         this.clock = clock;
         this.commits =
                 new GroupCommit<>(
@@ -84,19 +77,14 @@ public class PayOrderHandler implements CommitOwner {
     ///
     /// @throws GroupCommit.Overloaded if too many payments are waiting; nothing was done
     public Outcome handle(PayOrder command) {
-        return commits.commit(command)
-                .map(started -> pay(command, started))
-                .orElseGet(() -> refused(command));
+        return commits.commit(command).map(this::pay).orElseGet(() -> refused(command));
     }
 
-    private Outcome pay(PayOrder command, Started started) {
+    private Outcome pay(Started started) {
         try (var watch =
                 watchers.watch(started.order(), order -> order.status() != OrderStatus.PAYING)) {
             var payment = started.payment();
-            var answer = calls.authorize(payment, command.token());
-            if (answer instanceof Unknown) {
-                answer = calls.recover(payment);
-            }
+            var answer = calls.steps().pay(payment);
             var order = settlement.settle(payment, answer).orElse(started.order());
             return switch (answer) {
                 case Declined(var reason) -> new Outcome.Declined(order, reason);
@@ -107,7 +95,7 @@ public class PayOrderHandler implements CommitOwner {
                                 : new Outcome.WindowClosed(order);
                 case NotDone _ -> new Outcome.Unavailable(order);
                 case Authorized _, Charged _ ->
-                        new Outcome.Taken(watch.await(settings.answerTimeout(), order));
+                        new Outcome.Taken(watch.await(settings.payments().answerTimeout(), order));
                 // PaymentCalls asks the provider again later.
                 case Unknown _ -> new Outcome.Taken(order);
             };
@@ -125,48 +113,23 @@ public class PayOrderHandler implements CommitOwner {
 
     /// Why an order cannot be paid now; empty if it can.
     public Optional<Outcome.Refusal> refusal(Order order) {
-        if (order.status() == OrderStatus.TIMEOUT || order.isOverdue(clock.instant())) {
-            return Optional.of(new Outcome.WindowClosed(order));
-        }
-        if (order.status() != OrderStatus.NOTPAYED) {
-            return Optional.of(new Outcome.NotPayable(order));
-        }
-        return fulfilment.lacksAddress(order)
-                ? Optional.of(new Outcome.AddressMissing(order))
-                : Optional.empty();
+        return PaymentRules.refusal(order, settings.fulfilment(), clock.instant());
     }
 
-    /// Starts at most one payment for each order, so a double click pays once.
+    /// The second of two commands for an order finds it PAYING, so a double click pays once.
     private List<Optional<Started>> startAll(List<PayOrder> commands) {
-        var paying =
-                orders.startPaying(
-                        commands.stream()
-                                .map(command ->
-                                        new Orders.Payer(command.orderId(), command.customerId()))
-                                .collect(Collectors.toSet()),
-                        fulfilment.pickup());
-        Map<OrderId, PaymentToken> tokens = new HashMap<>();
-        List<Optional<Order>> first = new ArrayList<>(commands.size());
-        for (var command : commands) {
-            var order = paying.get(command.orderId());
-            if (order == null
-                    || !order.customerId().equals(command.customerId())
-                    || tokens.putIfAbsent(order.id(), command.token()) != null) {
-                first.add(Optional.empty());
-            } else {
-                first.add(Optional.of(order));
-            }
-        }
-        var now = clock.instant();
-        var started = payments.begin(paying.values(), tokens, calls.leaseEnd(), now);
-        for (var order : paying.values()) {
-            log.atInfo().addKeyValue("orderId", order.id()).log("payment started");
-        }
-        return first.stream()
-                .map(order ->
-                        order.map(it ->
-                                new Started(it, Objects.requireNonNull(started.get(it.id())))))
-                .toList();
+        var ids = commands.stream().map(PayOrder::orderId).collect(Collectors.toSet());
+        return batches.changeAndGet(
+                ids, batch -> commands.stream().map(it -> start(batch, it)).toList());
+    }
+
+    private static Optional<Started> start(OrderBatch batch, PayOrder command) {
+        return batch.find(command.orderId())
+                .filter(it -> it.order().customerId().equals(command.customerId()))
+                .flatMap(it ->
+                        it.payment()
+                                .start(command.token())
+                                .map(payment -> new Started(it.order(), payment)));
     }
 
     @Override

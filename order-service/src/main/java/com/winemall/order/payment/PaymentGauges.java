@@ -1,5 +1,6 @@
 package com.winemall.order.payment;
 
+import com.winemall.order.core.PaymentStatus;
 import com.winemall.order.payment.Payments.UnderWay;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,14 +1,15 @@
 package com.winemall.order.reduction;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Cancelled;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.ReduceOrder.Outcome;
 import com.winemall.order.ordering.CancelOrderHandler;
-import com.winemall.order.ordering.Cancelled;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.ordering.Orders;
 import com.winemall.order.ordering.web.OrderProblem;
 import com.winemall.order.ordering.web.OrderView;
-import com.winemall.order.reduction.ReduceOrder.Outcome;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -36,17 +37,17 @@ import org.springframework.web.bind.annotation.RestController;
 class CancellationController {
 
     private final CancelOrderHandler cancelling;
-    private final ReduceOrderHandler reducing;
+    private final OrderBatches batches;
     private final Orders orders;
     private final Idempotency idempotency;
 
     CancellationController(
             CancelOrderHandler cancelling,
-            ReduceOrderHandler reducing,
+            OrderBatches batches,
             Orders orders,
             Idempotency idempotency) {
         this.cancelling = cancelling;
-        this.reducing = reducing;
+        this.batches = batches;
         this.orders = orders;
         this.idempotency = idempotency;
     }
@@ -84,8 +85,18 @@ class CancellationController {
 
     private ResponseEntity<?> cancelLines(Caller caller, UUID id, Cancellation body) {
         var lines = RequestedLine.toOrderLines(body.lines());
-        return switch (reducing.cancel(
-                new OrderId(id), caller.id(), caller.has(Role.SUPPORT), lines, body.reason())) {
+        var outcome =
+                batches.change(
+                        new OrderId(id),
+                        order -> caller.has(Role.SUPPORT) || order.customerId().equals(caller.id()),
+                        it ->
+                                it.reductions()
+                                        .cancel(
+                                                lines,
+                                                it.order()
+                                                        .cancellationBy(
+                                                                caller.id(), body.reason())));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Reduced(var order, _) -> accepted(caller, order);
             case Outcome.Settled(var order) -> accepted(caller, order);
             case Outcome.NotPossible(var order, var detail) -> throw notCancellable(order, detail);
@@ -94,7 +105,6 @@ class CancellationController {
                             CommonProblem.INVALID_REQUEST,
                             detail,
                             Map.of("errors", List.of(new InvalidField("lines", detail))));
-            case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
         };
     }
 

@@ -2,12 +2,15 @@ package com.winemall.order.reduction;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.core.ReduceOrder;
+import com.winemall.order.core.ReduceOrder.Outcome;
+import com.winemall.order.core.Reduction;
+import com.winemall.order.core.Refund;
+import com.winemall.order.core.RefundState;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.ordering.Orders;
 import com.winemall.order.ordering.web.OrderProblem;
-import com.winemall.order.payment.refund.Refund;
-import com.winemall.order.payment.refund.RefundState;
 import com.winemall.order.payment.refund.Refunds;
-import com.winemall.order.reduction.ReduceOrder.Outcome;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
@@ -21,6 +24,7 @@ import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,19 +46,19 @@ class RefundController {
     private static final Problem REFUND_TOO_LARGE =
             new Problem("REFUND_TOO_LARGE", 422, "The refund is more than what is left");
 
-    private final ReduceOrderHandler reducing;
+    private final OrderBatches batches;
     private final Reductions reductions;
     private final Refunds refunds;
     private final Orders orders;
     private final Idempotency idempotency;
 
     RefundController(
-            ReduceOrderHandler reducing,
+            OrderBatches batches,
             Reductions reductions,
             Refunds refunds,
             Orders orders,
             Idempotency idempotency) {
-        this.reducing = reducing;
+        this.batches = batches;
         this.reductions = reductions;
         this.refunds = refunds;
         this.orders = orders;
@@ -80,7 +84,8 @@ class RefundController {
                         body.amount(),
                         body.reason().strip(),
                         body.restock());
-        return switch (reducing.refund(new OrderId(id), wanted)) {
+        var outcome = batches.change(new OrderId(id), it -> it.reductions().refund(wanted));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Reduced(_, var reduction) ->
                     ResponseEntity.created(URI.create("/api/orders/" + id + "/refunds"))
                             .body(RefundView.requested(reduction));
@@ -88,7 +93,7 @@ class RefundController {
                     throw OrderProblem.refused(NOT_REFUNDABLE, detail, order);
             case Outcome.TooMuch(var detail) ->
                     throw new ProblemException(REFUND_TOO_LARGE, detail);
-            case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
+
             case Outcome.Settled(var order) ->
                     throw new IllegalStateException(order.id() + " was refunded without a refund");
         };
@@ -107,9 +112,9 @@ class RefundController {
                         .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
                         .orElseThrow(() -> OrderProblem.notFound(id));
         var reduced =
-                reductions.of(order.id()).stream()
+                reductions.of(Set.of(order.id())).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
-        return refunds.of(order.id()).stream()
+        return refunds.of(Set.of(order.id())).stream()
                 .filter(refund -> all || reduced.containsKey(refund.id()))
                 .map(refund -> RefundView.of(refund, reduced.get(refund.id())))
                 .toList();

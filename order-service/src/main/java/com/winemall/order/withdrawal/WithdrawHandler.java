@@ -4,11 +4,11 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
-import com.winemall.order.ordering.Orders;
-import com.winemall.order.reduction.ReduceOrder;
-import com.winemall.order.reduction.ReduceOrderHandler;
+import com.winemall.order.core.LockedOrder;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.ReduceOrder;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.withdrawal.Withdrawal.Status;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.starter.FreshIds;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,22 +36,19 @@ class WithdrawHandler {
     private static final Logger log = LoggerFactory.getLogger(WithdrawHandler.class);
 
     private final Withdrawals withdrawals;
-    private final Orders orders;
-    private final ReduceOrderHandler reducing;
+    private final OrderBatches batches;
     private final ConsumerLaw law;
     private final FreshIds ids;
     private final Clock clock;
 
     WithdrawHandler(
             Withdrawals withdrawals,
-            Orders orders,
-            ReduceOrderHandler reducing,
+            OrderBatches batches,
             ConsumerLaw law,
             FreshIds ids,
             Clock clock) {
         this.withdrawals = withdrawals;
-        this.orders = orders;
-        this.reducing = reducing;
+        this.batches = batches;
         this.law = law;
         this.ids = ids;
         this.clock = clock;
@@ -66,10 +64,15 @@ class WithdrawHandler {
     }
 
     Outcome request(OrderId id, CustomerId customer, ProductId product, int quantity) {
-        var order = orders.lock(id).orElse(null);
-        if (order == null || !order.customerId().equals(customer)) {
-            return new Outcome.NotFound();
-        }
+        return batches.change(
+                        id,
+                        order -> order.customerId().equals(customer),
+                        it -> request(it.order(), product, quantity))
+                .orElseGet(Outcome.NotFound::new);
+    }
+
+    private Outcome request(Order order, ProductId product, int quantity) {
+        var id = order.id();
         var now = clock.instant();
         var end = endOf(order);
         if (end == null || !now.isBefore(end)) {
@@ -110,19 +113,22 @@ class WithdrawHandler {
     ///
     /// @param restock whether they are sold again
     Outcome takeBack(UUID id, boolean restock) {
-        return settle(id, Status.REFUNDED, _ -> true, withdrawal -> refund(withdrawal, restock));
+        return settle(
+                id,
+                Status.REFUNDED,
+                _ -> true,
+                (order, withdrawal) -> refund(order, withdrawal, restock));
     }
 
     /// @return why it is not possible; empty if it is done
-    private Optional<String> refund(Withdrawal withdrawal, boolean restock) {
+    private static Optional<String> refund(
+            LockedOrder order, Withdrawal withdrawal, boolean restock) {
         var line = new OrderLine(withdrawal.productId(), withdrawal.quantity());
         var refund = new ReduceOrder(List.of(line), null, "withdrawal", restock);
-        return switch (reducing.refund(withdrawal.orderId(), refund)) {
+        return switch (order.reductions().refund(refund)) {
             case ReduceOrder.Outcome.Reduced _, ReduceOrder.Outcome.Settled _ -> Optional.empty();
             case ReduceOrder.Outcome.NotPossible(_, var detail) -> Optional.of(detail);
             case ReduceOrder.Outcome.TooMuch(var detail) -> Optional.of(detail);
-            case ReduceOrder.Outcome.NotFound _ ->
-                    throw new IllegalStateException("no order " + withdrawal.orderId());
         };
     }
 
@@ -130,7 +136,7 @@ class WithdrawHandler {
     ///
     /// @param isAllowed whether the caller may do this for the order
     Outcome end(UUID id, Predicate<Order> isAllowed) {
-        return settle(id, Status.ENDED, isAllowed, _ -> Optional.empty());
+        return settle(id, Status.ENDED, isAllowed, (_, _) -> Optional.empty());
     }
 
     /// @param settlement returns why it is not possible; empty if it is done
@@ -138,16 +144,21 @@ class WithdrawHandler {
             UUID id,
             Status status,
             Predicate<Order> isAllowed,
-            Function<Withdrawal, Optional<String>> settlement) {
-        var order =
-                withdrawals
-                        .find(id)
-                        .map(Withdrawal::orderId)
-                        .flatMap(it -> orders.lock(it))
-                        .filter(isAllowed);
-        if (order.isEmpty()) {
-            return new Outcome.NotFound();
-        }
+            BiFunction<LockedOrder, Withdrawal, Optional<String>> settlement) {
+        return withdrawals
+                .find(id)
+                .flatMap(found ->
+                        batches.change(
+                                found.orderId(),
+                                isAllowed,
+                                order ->
+                                        settleLocked(
+                                                id, status, it -> settlement.apply(order, it))))
+                .orElseGet(Outcome.NotFound::new);
+    }
+
+    private Outcome settleLocked(
+            UUID id, Status status, Function<Withdrawal, Optional<String>> settlement) {
         var withdrawal = withdrawals.find(id).orElseThrow();
         if (withdrawal.status() != Status.REQUESTED) {
             return withdrawal.status() == status

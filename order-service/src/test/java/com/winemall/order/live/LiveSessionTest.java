@@ -8,8 +8,9 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
+import com.winemall.order.core.Bill;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -275,33 +276,18 @@ class LiveSessionTest {
             OrderId id, OrderStatus status, CancelReason reason, Integer position, long version) {
         return CustomerUpdate.of(
                 new Order(
-                        id,
-                        CUSTOMER,
-                        status,
-                        reason,
-                        List.of(),
-                        null,
-                        WhenOutOfStock.RESERVE,
-                        0,
-                        0,
-                        0,
-                        null,
-                        position,
-                        null,
-                        NOW,
-                        null,
-                        null,
-                        null,
-                        0,
-                        version,
-                        NOW,
-                        NOW,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null));
+                        new Order.Placement(
+                                id,
+                                CUSTOMER,
+                                WhenOutOfStock.RESERVE,
+                                null,
+                                Order.Checkout.NONE,
+                                NOW,
+                                NOW),
+                        new Bill(List.of(), 0, 0, 0),
+                        new Order.Progress(
+                                status, reason, position, null, null, null, 0, version, NOW),
+                        new Order.Handover(null, null, null, null, null)));
     }
 
     private static final class Endings implements LiveSession.Listener {

@@ -8,6 +8,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.core.LineItem;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.StoredOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -84,13 +87,10 @@ class OrderLimitsIT {
                 new OrderId(UUID.randomUUID()),
                 new CustomerId(customer),
                 List.of(LineItem.ordered(new ProductId(UUID.randomUUID()), 1, null)),
-                null,
                 whenOutOfStock,
+                Order.Checkout.NONE,
                 null,
-                OrderTest.TIMES,
-                Instant.now(),
-                null,
-                null,
-                null);
+                StoredOrder.TIMES,
+                Instant.now());
     }
 }

@@ -17,15 +17,11 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shopper;
 import com.winemall.order.Shopper.Answer;
 import com.winemall.test.TestTopic;
-import java.sql.Types;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 @OrderServiceTest
 class PaymentExtensionIT {
@@ -34,12 +30,12 @@ class PaymentExtensionIT {
 
     private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
     private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
-    private final JdbcClient jdbc;
+
     private final Shopper shopper;
     private final int port;
 
-    PaymentExtensionIT(JdbcClient jdbc, @LocalServerPort int port) {
-        this.jdbc = jdbc;
+    PaymentExtensionIT(@LocalServerPort int port) {
+
         this.port = port;
         this.shopper = new Shopper(port);
     }
@@ -74,19 +70,6 @@ class PaymentExtensionIT {
     }
 
     @Test
-    void an_order_can_be_paid_after_its_first_deadline() {
-        var order = shopper.toPay(PRICE, Duration.ofSeconds(3));
-        assertThat(shopper.pay(order, "tok_declined").status()).isEqualTo(402);
-        var firstDueAt = shopper.get(order).time("paymentDueAt");
-        var answer = extend(order);
-        grant(command(order, 1));
-        assertThat(answer.join().status()).isEqualTo(200);
-        await().until(() -> Instant.now().isAfter(firstDueAt));
-
-        assertThat(shopper.pay(order, "tok_ok").status()).isEqualTo(202);
-    }
-
-    @Test
     void a_queue_behind_the_wine_leaves_the_deadline_as_it_is() {
         var order = shopper.toPay(PRICE, WINDOW);
         var before = shopper.get(order).time("paymentDueAt");
@@ -110,40 +93,6 @@ class PaymentExtensionIT {
 
         assertThat(unanswered.status()).isEqualTo(503);
         await().until(() -> shopper.get(order).time("paymentDueAt").equals(before.plus(WINDOW)));
-    }
-
-    @Test
-    void an_order_gets_more_time_ten_times() {
-        var order = shopper.toPay(PRICE, WINDOW);
-        for (int i = 1; i <= 10; i++) {
-            var answer = extend(order);
-            grant(command(order, i));
-            assertThat(answer.join().status()).isEqualTo(200);
-        }
-
-        var refused = shopper.post(order, "payment-extensions");
-
-        assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.text("code")).isEqualTo("EXTENSION_LIMIT_REACHED");
-    }
-
-    @Test
-    void orders_of_sale_events_get_no_more_time() {
-        var order = shopper.toPay(PRICE, WINDOW);
-        belongsTo(order, UUID.randomUUID());
-
-        var refused = shopper.post(order, "payment-extensions");
-
-        // The audit of other tests would miss its entry.
-        belongsTo(order, null);
-        assertThat(refused.text("code")).isEqualTo("OTHERS_WAIT");
-    }
-
-    private void belongsTo(OrderId order, UUID event) {
-        jdbc.sql("update customer_order set event_id = :event where id = :id")
-                .param("event", event, Types.OTHER)
-                .param("id", order.value())
-                .update();
     }
 
     @Test

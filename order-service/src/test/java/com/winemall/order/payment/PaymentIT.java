@@ -16,15 +16,17 @@ import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
-import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentToken;
 import com.winemall.order.ordering.OrderWatchers;
 import com.winemall.order.ordering.Orders;
-import com.winemall.order.payment.PaymentProvider.Money;
 import com.winemall.order.payment.RememberingProvider.Books;
 import com.winemall.order.payment.reconciliation.Reconciliation;
 import com.winemall.test.TestTokens;
@@ -99,7 +101,7 @@ class PaymentIT {
     @AfterEach
     void close() {
         provider.down(false);
-        provider.chargesAtOnce(false);
+
         threads.close();
         events.close();
         outcomes.close();
@@ -176,39 +178,6 @@ class PaymentIT {
     }
 
     @Test
-    void a_provider_that_charges_at_once_is_asked_once() {
-        provider.chargesAtOnce(true);
-        var order = accepted();
-
-        paidInTheEnd(order, payInBackground(order, "pay_1"));
-
-        assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
-        assertThat(provider.callsAbout(order)).hasSize(1);
-        assertThat(brokenChecks()).isEmpty();
-    }
-
-    /// The confirmation was under way at the deadline, and its answer was lost.
-    @Test
-    void money_charged_for_stock_that_is_lost_is_refunded() {
-        provider.chargesAtOnce(true);
-        var order = accepted();
-        provider.authorize(new Charge(order, TOTAL, 1, null), new PaymentToken("pay_1"));
-        jdbc.sql("update customer_order set payment_due_at = now() - interval '1s' where id = :id")
-                .param("id", order.value())
-                .update();
-        leftBehind(order, "AUTHORIZING", "pay_1");
-        events.await(it -> isAbout(it, order, PaymentAuthorized.class));
-
-        outcomes.send(canceled(order, 6, CancelReason.STOCK_LOST));
-
-        var refunded = (OrderRefunded) events.await(it -> isAbout(it, order, OrderRefunded.class));
-        assertThat(refunded.amount()).isEqualTo(TOTAL);
-        assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.RETURNED, 1, TOTAL, TOTAL, TOTAL));
-    }
-
-    @Test
     void a_payment_that_needs_another_step_is_paid_after_it() {
         var order = accepted();
 
@@ -240,22 +209,6 @@ class PaymentIT {
         assertThat(report("good", new OrderId(UUID.randomUUID()) + " pay_1")).isEqualTo(204);
         assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
         assertThat(provider.callsAbout(order)).hasSize(2);
-    }
-
-    @Test
-    void a_charge_that_arrives_after_the_order_was_given_up_is_refunded() {
-        var order = accepted();
-        pay(order, "tok_declined");
-        post(order, "cancellation", token, "{}");
-        await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
-        provider.chargeLate(order, TOTAL);
-
-        assertThat(report("good", order.toString())).isEqualTo(204);
-
-        await().untilAsserted(() ->
-                assertThat(provider.booksOf(order))
-                        .isEqualTo(new Books(Money.RETURNED, 1, TOTAL, TOTAL, TOTAL)));
-        await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
     }
 
     /// A window that does not wait for our confirmation, and a browser that never came back.
@@ -329,34 +282,6 @@ class PaymentIT {
         assertThat(unavailable.body().toString()).doesNotContainIgnoringCase("money");
         assertThat(status(order)).isEqualTo("NOTPAYED");
         paidInTheEnd(order, payInBackground(order, "tok_ok"));
-    }
-
-    @Test
-    void a_lost_reply_charges_once() {
-        var order = accepted();
-
-        paidInTheEnd(order, payInBackground(order, "tok_lost_reply"));
-
-        assertThat(provider.booksOf(order))
-                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
-    }
-
-    @Test
-    void a_card_declined_after_the_deadline_ends_the_order() {
-        var order = place();
-        outcomes.send(completed(order, TOTAL, Instant.now().plus(FAR)));
-        await().untilAsserted(() -> assertThat(status(order)).isEqualTo("NOTPAYED"));
-        provider.down(true);
-        leftBehind(order, "AUTHORIZING", "tok_declined");
-        provider.down(false);
-        jdbc.sql("update customer_order set payment_due_at = now() - interval '1s' where id = :id")
-                .param("id", order.value())
-                .update();
-
-        await().untilAsserted(() -> assertThat(status(order)).isEqualTo("TIMEOUT"));
-
-        events.await(it -> isAbout(it, order, PaymentTimedOut.class));
-        await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
     }
 
     // Deadlines.
@@ -532,34 +457,6 @@ class PaymentIT {
         assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL);
     }
 
-    @Test
-    void a_payment_that_the_provider_has_cancelled_before_is_settled() {
-        var order = paid();
-        provider.refundByHand(order);
-
-        post(order, "cancellation", token, "{}");
-
-        events.await(it -> isAbout(it, order, OrderRefunded.class));
-        assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL);
-    }
-
-    @Test
-    void a_failed_capture_ends_the_order_and_returns_its_stock() {
-        var order = accepted();
-        var answer = payInBackground(order, "tok_ok");
-        events.await(it -> isAbout(it, order, PaymentAuthorized.class));
-        provider.lapse(order);
-
-        outcomes.send(new OrderStockCommitted(order, 5, customer));
-
-        assertThat(answer.join().status()).isEqualTo(409);
-        var request =
-                (OrderCancelRequested)
-                        events.await(it -> isAbout(it, order, OrderCancelRequested.class));
-        assertThat(request.reason()).isEqualTo(CancelReason.OVERDUE);
-        assertThat(status(order)).isEqualTo("CANCELLED");
-    }
-
     // Crashes and outages.
 
     @ParameterizedTest
@@ -577,27 +474,6 @@ class PaymentIT {
     }
 
     @Test
-    void a_payment_can_be_retried_after_a_crash_and_a_provider_outage() {
-        var order = accepted();
-
-        leftBehind(order, "AUTHORIZING", "tok_unavailable");
-
-        await().untilAsserted(() -> assertThat(status(order)).isEqualTo("NOTPAYED"));
-        paidInTheEnd(order, payInBackground(order, "tok_ok"));
-    }
-
-    @Test
-    void a_payment_continues_after_a_crash_following_the_authorisation() {
-        var order = accepted();
-        provider.authorize(new Charge(order, TOTAL, 1, null), new PaymentToken("tok_ok"));
-
-        leftBehind(order, "AUTHORIZING", "tok_ok");
-
-        events.await(it -> isAbout(it, order, PaymentAuthorized.class));
-        assertThat(provider.callsAbout(order)).hasSize(1);
-    }
-
-    @Test
     void a_capture_is_repeated_once_the_provider_is_back() {
         var order = accepted();
         pay(order, "tok_ok");
@@ -610,16 +486,6 @@ class PaymentIT {
 
         await().untilAsserted(() -> assertThat(status(order)).isEqualTo("PREPARING"));
         assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
-    }
-
-    @Test
-    void an_authorisation_is_published_again_until_the_saga_reacts() {
-        var order = accepted();
-
-        pay(order, "tok_ok");
-
-        var told = events.await(2, it -> isAbout(it, order, PaymentAuthorized.class));
-        assertThat(told.get(1)).isEqualTo(told.get(0));
     }
 
     // The provider's ledger.

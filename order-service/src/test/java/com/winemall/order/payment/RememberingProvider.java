@@ -1,6 +1,10 @@
 package com.winemall.order.payment;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentToken;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

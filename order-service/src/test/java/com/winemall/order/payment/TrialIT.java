@@ -6,9 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shopper;
-import com.winemall.order.ordering.FulfilOrderHandler;
-import com.winemall.order.ordering.FulfilmentHold;
-import com.winemall.order.ordering.Order;
+import com.winemall.order.core.FulfilmentHold;
+import com.winemall.order.core.FulfilmentRules;
+import com.winemall.order.core.Order;
+import com.winemall.order.ordering.OrderBatches;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,8 +22,7 @@ import org.springframework.test.context.TestPropertySource;
 class TrialIT {
 
     @Test
-    void a_paid_order_is_never_sent(
-            @LocalServerPort int port, @Autowired FulfilOrderHandler fulfilling) {
+    void a_paid_order_is_never_sent(@LocalServerPort int port, @Autowired OrderBatches batches) {
         try (var shopper = new Shopper(port)) {
             var order = shopper.toPay(Shopper.PRICE, Duration.ofMinutes(5));
 
@@ -31,10 +31,16 @@ class TrialIT {
 
             await().until(() -> shopper.get(order).text("status").equals("PREPARING"));
             assertThat(shopper.get(order).text("hold")).isEqualTo("TEST_PAYMENT");
-            var onHold = new FulfilOrderHandler.Outcome.OnHold(FulfilmentHold.TEST_PAYMENT);
-            assertThat(fulfilling.ship(order, new Order.Shipment("Vine Post", "1")))
+            var onHold = new FulfilmentRules.Outcome.OnHold(FulfilmentHold.TEST_PAYMENT);
+            assertThat(
+                            batches.change(
+                                    order,
+                                    it ->
+                                            it.fulfilment()
+                                                    .ship(new Order.Shipment("Vine Post", "1"))))
                     .contains(onHold);
-            assertThat(fulfilling.ready(order, null)).contains(onHold);
+            assertThat(batches.change(order, it -> it.fulfilment().ready(null, "012345")))
+                    .contains(onHold);
         }
     }
 }

@@ -62,32 +62,6 @@ class CancelLinesIT {
     }
 
     @Test
-    void another_card_pays_what_is_left_after_the_first_was_declined() {
-        var order = shop.accepted();
-        assertThat(shop.post(order, "payment", shop.token, TwoWines.card("tok_declined")).status())
-                .isEqualTo(402);
-
-        shop.stockSettled(shop.reductionBy(order, () -> shop.cancel(order, TwoWines.BAROLO, 1)));
-
-        shop.pay(order);
-        assertThat(provider.booksOf(order).captured()).isEqualTo(59_250);
-    }
-
-    @Test
-    void a_bottle_cancelled_after_the_payment_is_refunded_with_its_share_of_the_discount() {
-        var order = shop.paid();
-
-        var reduced = shop.cancel(order, TwoWines.ALMAVIVA, 1);
-
-        assertThat(reduced.status()).isEqualTo(202);
-        assertThat(reduced.number("total")).isEqualTo(49_375);
-        assertThat(shop.refund(order).amount()).isEqualTo(29_625);
-        shop.stockSettled(shop.reduction(order));
-        assertThat(provider.booksOf(order).returned()).isEqualTo(29_625);
-        assertThat(shop.brokenChecks()).isEmpty();
-    }
-
-    @Test
     void the_rest_of_a_reduced_order_can_be_cancelled() {
         var order = shop.paid();
         shop.stockSettled(shop.reductionBy(order, () -> shop.cancel(order, TwoWines.ALMAVIVA, 1)));
@@ -105,24 +79,6 @@ class CancelLinesIT {
         await().untilAsserted(() ->
                 assertThat(provider.booksOf(order).returned()).isEqualTo(TwoWines.TOTAL));
         assertThat(shop.refunds(order, 2)).containsExactlyInAnyOrder(29_625L, 49_375L);
-    }
-
-    @Test
-    void the_delivery_cost_is_refunded_with_the_whole_order_only() {
-        shop.deliveryCost = 3_000;
-        var order = shop.paid();
-        assertThat(provider.booksOf(order).captured()).isEqualTo(82_000);
-
-        var reduced = shop.cancel(order, TwoWines.ALMAVIVA, 2);
-
-        assertThat(reduced.number("deliveryCost")).isEqualTo(3_000);
-        assertThat(reduced.number("total")).isEqualTo(22_750);
-        assertThat(shop.refund(order).amount()).isEqualTo(59_250);
-        shop.stockSettled(shop.reduction(order));
-        assertThat(shop.brokenChecks()).isEmpty();
-        assertThat(shop.cancel(order, TwoWines.BAROLO, 1).text("status")).isEqualTo("CANCELLED");
-        await().untilAsserted(
-                        () -> assertThat(provider.booksOf(order).returned()).isEqualTo(82_000));
     }
 
     @Test

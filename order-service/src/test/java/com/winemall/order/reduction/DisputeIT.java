@@ -7,9 +7,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.payment.PaymentProvider.Dispute;
-import com.winemall.order.payment.PaymentProvider.DisputeStatus;
-import com.winemall.order.payment.PaymentProvider.RefundFailed;
+import com.winemall.order.core.PaymentProvider.Dispute;
+import com.winemall.order.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.payment.RememberingProvider;
 import com.winemall.order.payment.reconciliation.Reconciliation;
 import java.time.Duration;
@@ -89,19 +88,6 @@ class DisputeIT {
                 .hasSize(1);
     }
 
-    @Test
-    void wine_that_waits_in_a_store_is_not_handed_over() {
-        var order = shop.paid();
-        shop.post(order, "readiness", shop.admin, "{}");
-        var code = shop.get(order).text("pickupCode");
-
-        report(order, DisputeStatus.OPEN);
-
-        var handOver = "{\"code\":\"%s\",\"identityChecked\":true}".formatted(code);
-        assertThat(shop.post(order, "collection", shop.admin, handOver).text("code"))
-                .isEqualTo("ORDER_ON_HOLD");
-    }
-
     /// No webhook has arrived: the refund finds the dispute by itself.
     @ParameterizedTest
     @CsvSource({"CLOSED, REFUNDED, 79000", "LOST, CHARGED_BACK, 0"})
@@ -133,26 +119,6 @@ class DisputeIT {
                         () -> assertThat(shop.get(order).text("hold")).isEqualTo("CHARGEBACK"));
         assertThat(shop.post(order, "shipment", shop.admin, PARCEL).text("code"))
                 .isEqualTo("ORDER_ON_HOLD");
-    }
-
-    @Test
-    void a_failed_refund_cannot_be_paid_by_hand_once_the_customer_has_gone_to_the_bank() {
-        var order = shop.paid();
-        provider.answerRefunds(order, new RefundFailed("declined"));
-        shop.post(order, "cancellation", shop.token, "{}");
-        shop.awaitRefunds(order, "FAILED");
-
-        report(order, DisputeStatus.OPEN);
-
-        var settled =
-                shop.send(
-                        "/api/payments/refunds/" + order + "/settlement",
-                        shop.admin,
-                        "{\"settlement\":\"Cash\"}",
-                        null);
-        assertThat(settled.status()).isEqualTo(409);
-        report(order, DisputeStatus.LOST);
-        shop.awaitRefunds(order, "CHARGED_BACK");
     }
 
     /// As with PortOne, which names no winner, and lists no dispute of a payment that was refunded

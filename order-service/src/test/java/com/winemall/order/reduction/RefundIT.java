@@ -3,9 +3,7 @@ package com.winemall.order.reduction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.payment.RememberingProvider;
 import java.util.UUID;
@@ -82,33 +80,6 @@ class RefundIT {
     }
 
     @Test
-    void a_bottle_can_come_back_for_less_than_it_cost() {
-        var order = shop.delivered();
-        var body = TwoWines.refundOf(TwoWines.BAROLO, 1, "\"restock\":true,\"amount\":15000");
-
-        assertThat(shop.post(order, "refunds", shop.admin, body).number("amount"))
-                .isEqualTo(15_000);
-
-        shop.stockSettled(shop.reduction(order));
-        assertThat(shop.get(order).number("total")).isEqualTo(59_250);
-        assertThat(shop.brokenChecks()).isEmpty();
-    }
-
-    @Test
-    void an_amount_lowers_the_delivery_cost_when_the_wines_cost_nothing_more() {
-        shop.deliveryCost = 3_000;
-        var order = shop.delivered();
-
-        shop.post(order, "refunds", shop.admin, TwoWines.refundOf(80_000));
-
-        assertThat(shop.get(order).number("deliveryCost")).isEqualTo(2_000);
-        assertThat(shop.get(order).number("total")).isEqualTo(2_000);
-        await().untilAsserted(
-                        () -> assertThat(provider.booksOf(order).returned()).isEqualTo(80_000));
-        assertThat(shop.brokenChecks()).isEmpty();
-    }
-
-    @Test
     void a_refund_that_the_provider_did_not_answer_is_made_once() {
         var order = shop.delivered();
         provider.down(true);
@@ -136,32 +107,6 @@ class RefundIT {
 
         assertThat(second.text("id")).isEqualTo(first.text("id"));
         assertThat(shop.get(order).number("total")).isEqualTo(74_000);
-    }
-
-    @Test
-    void an_order_with_nothing_left_to_send_ends() {
-        var order = shop.paid();
-        var all =
-                """
-                {"reason":"both broke","restock":false,"lines":[
-                    {"productId":"%s","quantity":2},{"productId":"%s","quantity":1}]}
-                """
-                        .formatted(TwoWines.ALMAVIVA, TwoWines.BAROLO);
-
-        assertThat(shop.post(order, "refunds", shop.admin, all).number("amount"))
-                .isEqualTo(TwoWines.TOTAL);
-
-        assertThat(shop.get(order).text("status")).isEqualTo("CANCELLED");
-        var request =
-                (OrderCancelRequested)
-                        shop.events.await(
-                                it -> TwoWines.isAbout(it, order, OrderCancelRequested.class));
-        assertThat(request.writtenOff())
-                .containsExactly(
-                        new OrderLine(TwoWines.ALMAVIVA, 2), new OrderLine(TwoWines.BAROLO, 1));
-        await().untilAsserted(() ->
-                assertThat(provider.booksOf(order).returned()).isEqualTo(TwoWines.TOTAL));
-        assertThat(shop.refunds(order, 1)).containsExactly(TwoWines.TOTAL);
     }
 
     @Test

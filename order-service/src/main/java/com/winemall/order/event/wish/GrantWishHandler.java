@@ -3,12 +3,12 @@ package com.winemall.order.event.wish;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.core.LineItem;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderTimes;
 import com.winemall.order.event.EventStatus;
 import com.winemall.order.event.SaleEvent;
 import com.winemall.order.event.SaleEvents;
-import com.winemall.order.ordering.LineItem;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderTimes;
 import com.winemall.order.ordering.PlaceOrder;
 import com.winemall.order.ordering.PlaceOrderHandler;
 import java.time.Clock;
@@ -83,14 +83,11 @@ class GrantWishHandler {
                 id,
                 wish.customerId(),
                 List.of(LineItem.agreed(event.plan().productId(), quantity, price)),
-                null,
                 WhenOutOfStock.CANCEL,
+                Order.Checkout.NONE,
                 null,
                 times,
-                clock.instant(),
-                null,
-                null,
-                null);
+                clock.instant());
     }
 
     sealed interface Outcome {

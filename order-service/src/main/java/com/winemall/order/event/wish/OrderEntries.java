@@ -1,22 +1,20 @@
 package com.winemall.order.event.wish;
 
 import com.winemall.firstcome.Admissions;
-import com.winemall.order.ordering.EventEntries;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderBatch;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.ordering.OrderBatchListener;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 
 /// What becomes of an order changes its admission to the event, or the wish that it was for. An
 /// admission's reference is the order's id.
 @Component
-@Transactional(propagation = Propagation.MANDATORY)
-class OrderEntries implements EventEntries {
+class OrderEntries implements OrderBatchListener {
 
     private final Admissions admissions;
     private final Wishes wishes;
@@ -27,15 +25,12 @@ class OrderEntries implements EventEntries {
     }
 
     @Override
-    public void sell(Collection<Order> paid) {
-        var sold = references(paid, _ -> true);
+    public void stored(OrderBatch batch) {
+        var sold = references(batch.paid(), _ -> true);
         if (!sold.isEmpty()) {
             admissions.sell(sold, "paid");
         }
-    }
-
-    @Override
-    public void release(Collection<Order> undone) {
+        var undone = batch.undone();
         release(undone, order -> order.status() == OrderStatus.TIMEOUT, "timedOut");
         release(undone, order -> order.status() != OrderStatus.TIMEOUT, "cancelled");
         var notGranted = undone.stream().filter(Order::isGrantedWish).map(Order::id).toList();

@@ -1,7 +1,7 @@
 package com.winemall.order.ordering.persistence;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.ordering.Order;
+import com.winemall.order.core.Order;
 import com.winemall.order.ordering.OrderList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,35 +1,33 @@
 package com.winemall.order.ordering.persistence;
 
 import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.Order.Cancellation;
-import com.winemall.order.ordering.Order.Shipment;
-import com.winemall.order.ordering.OrderStatus;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.Payment;
 import com.winemall.order.ordering.Orders;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Orders in PostgreSQL, one statement for a whole batch.
 @Repository
 class JdbcOrders implements Orders {
 
+    private static final String INSERT = OrderRows.PLACED.insert();
+    private static final String UPDATE = OrderRows.CHANGED.update();
+    private static final String UPDATE_WITH_PAYMENTS =
+            "with orders as (" + UPDATE + ") " + PaymentRows.TABLE.upsert();
+
     private final JdbcClient jdbc;
-    private final JsonMapper json = JsonMapper.builder().build();
 
     JdbcOrders(JdbcClient jdbc) {
         this.jdbc = jdbc;
@@ -37,45 +35,17 @@ class JdbcOrders implements Orders {
 
     @Override
     public void insert(Collection<Order> orders) {
-        if (orders.isEmpty()) {
-            return;
+        if (!orders.isEmpty()) {
+            jdbc.sql(INSERT).params(OrderRows.PLACED.parameters(orders)).update();
         }
-        jdbc.sql(
-                        """
-                        insert into customer_order (
-                            id, customer_id, status, lines, coupon_code, when_out_of_stock,
-                            event_id, wait_until, due_at, version, placed_at, updated_at,
-                            traceparent, fulfilment, terms_version)
-                        select *
-                        from unnest(
-                            :ids::uuid[], :customers::uuid[], :statuses::text[], :lines::jsonb[],
-                            :coupons::text[], :whens::text[], :events::uuid[],
-                            :waits::timestamptz[], :dues::timestamptz[], :versions::bigint[],
-                            :placeds::timestamptz[], :updateds::timestamptz[],
-                            :traceparents::text[], :fulfilments::jsonb[], :terms::text[])
-                        """)
-                .param("ids", texts(orders, Order::id))
-                .param("customers", texts(orders, Order::customerId))
-                .param("statuses", texts(orders, Order::status))
-                .param("lines", texts(orders, order -> json.writeValueAsString(order.lines())))
-                .param("coupons", texts(orders, Order::couponCode))
-                .param("whens", texts(orders, Order::whenOutOfStock))
-                .param("events", texts(orders, Order::eventId))
-                .param("waits", texts(orders, Order::waitUntil))
-                .param("dues", texts(orders, Order::dueAt))
-                .param("versions", longs(orders, Order::version))
-                .param("placeds", texts(orders, Order::placedAt))
-                .param("updateds", texts(orders, Order::updatedAt))
-                .param("traceparents", texts(orders, Order::traceparent))
-                .param("fulfilments", parts(orders, Order::fulfilment, json::writeValueAsString))
-                .param("terms", texts(orders, Order::termsVersion))
-                .update();
     }
 
     @Override
-    public Map<OrderId, Order> lock(Set<OrderId> ids) {
-        return jdbc
-                .sql(
+    public List<Order> lock(Set<OrderId> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        return jdbc.sql(
                         """
                         select %s
                         from customer_order
@@ -86,9 +56,7 @@ class JdbcOrders implements Orders {
                                 .formatted(OrderRows.COLUMNS))
                 .param("ids", texts(ids, OrderId::value))
                 .query(OrderRows::order)
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Order::id, order -> order));
+                .list();
     }
 
     @Override
@@ -109,108 +77,36 @@ class JdbcOrders implements Orders {
                 .list();
     }
 
+    /// Not joined to the orders: a statement that has waited for an order's lock would return the
+    /// payment from before its wait.
     @Override
-    public Map<OrderId, Order> startPaying(Set<Payer> payers, boolean withoutFulfilment) {
-        return jdbc
-                .sql(
+    public List<Payment> lockPayments(Set<OrderId> ids) {
+        return jdbc.sql(
                         """
-                        update customer_order
-                        set status = 'PAYING',
-                            due_at = null,
-                            version = version + 1,
-                            updated_at = clock_timestamp()
-                        from (
-                            select id as locked_id
-                            from customer_order
-                            join unnest(:ids::uuid[], :payers::uuid[]) as wanted (order_id, payer)
-                                on id = order_id and customer_id = payer
-                            order by id
-                            for update of customer_order) as locked
-                        where id = locked_id
-                          and status = 'NOTPAYED'
-                          and payment_due_at > clock_timestamp()
-                          and (fulfilment is not null or :withoutFulfilment)
-                        returning %s
+                        select %s
+                        from payment
+                        where order_id = any(:ids::uuid[])
+                        order by order_id
+                        for update
                         """
-                                .formatted(OrderRows.COLUMNS))
-                .param("ids", texts(payers, Payer::orderId))
-                .param("payers", texts(payers, Payer::customerId))
-                .param("withoutFulfilment", withoutFulfilment)
-                .query(OrderRows::order)
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Order::id, order -> order));
+                                .formatted(PaymentRows.COLUMNS))
+                .param("ids", texts(ids, OrderId::value))
+                .query(PaymentRows::payment)
+                .list();
     }
 
     @Override
-    public void update(Collection<Order> orders) {
+    public void update(List<Order> orders, List<Payment> payments) {
         if (orders.isEmpty()) {
-            return;
+            PaymentRows.TABLE.store(jdbc, payments);
+        } else if (payments.isEmpty()) {
+            jdbc.sql(UPDATE).params(OrderRows.CHANGED.parameters(orders)).update();
+        } else {
+            jdbc.sql(UPDATE_WITH_PAYMENTS)
+                    .params(OrderRows.CHANGED.parameters(orders))
+                    .params(PaymentRows.TABLE.parameters(payments))
+                    .update();
         }
-        jdbc.sql(
-                        """
-                        update customer_order
-                        set status = changed.status,
-                            reason = changed.reason,
-                            lines = changed.lines,
-                            subtotal = changed.subtotal,
-                            discount = changed.discount,
-                            delivery_cost = changed.delivery_cost,
-                            total = changed.total,
-                            payment_due_at = changed.payment_due_at,
-                            position = changed.position,
-                            cancel_reason = changed.cancel_reason,
-                            cancel_note = changed.cancel_note,
-                            carrier = changed.carrier,
-                            tracking_number = changed.tracking_number,
-                            fulfilment = changed.fulfilment,
-                            pickup = changed.pickup,
-                            received_at = changed.received_at,
-                            hold = changed.hold,
-                            due_at = changed.due_at,
-                            saga_version = changed.saga_version,
-                            version = changed.version,
-                            updated_at = changed.updated_at
-                        from unnest(
-                                 :ids::uuid[], :statuses::text[], :reasons::text[], :lines::jsonb[],
-                                 :subtotals::bigint[], :discounts::bigint[], :deliveryCosts::bigint[],
-                                 :totals::bigint[],
-                                 :paymentDues::timestamptz[], :positions::integer[],
-                                 :cancelReasons::text[], :cancelNotes::text[],
-                                 :carriers::text[], :trackingNumbers::text[],
-                                 :fulfilments::jsonb[], :pickups::jsonb[],
-                                 :dues::timestamptz[], :sagaVersions::bigint[],
-                                 :versions::bigint[], :updateds::timestamptz[],
-                                 :receiveds::timestamptz[], :holds::text[])
-                             as changed (id, status, reason, lines, subtotal, discount,
-                                         delivery_cost, total, payment_due_at, position, cancel_reason, cancel_note,
-                                         carrier, tracking_number, fulfilment, pickup, due_at, saga_version,
-                                         version, updated_at, received_at, hold)
-                        where customer_order.id = changed.id
-                        """)
-                .param("ids", texts(orders, Order::id))
-                .param("statuses", texts(orders, Order::status))
-                .param("reasons", texts(orders, Order::reason))
-                .param("lines", texts(orders, order -> json.writeValueAsString(order.lines())))
-                .param("subtotals", longs(orders, Order::subtotal))
-                .param("discounts", longs(orders, Order::discount))
-                .param("deliveryCosts", longs(orders, Order::deliveryCost))
-                .param("totals", longs(orders, Order::total))
-                .param("paymentDues", texts(orders, Order::paymentDueAt))
-                .param("positions", texts(orders, Order::position))
-                .param("cancelReasons", parts(orders, Order::cancellation, Cancellation::reason))
-                .param("cancelNotes", parts(orders, Order::cancellation, Cancellation::note))
-                .param("carriers", parts(orders, Order::shipment, Shipment::carrier))
-                .param("trackingNumbers", parts(orders, Order::shipment, Shipment::trackingNumber))
-                .param("fulfilments", parts(orders, Order::fulfilment, json::writeValueAsString))
-                .param("pickups", parts(orders, Order::pickup, json::writeValueAsString))
-                .param("dues", texts(orders, Order::dueAt))
-                .param("sagaVersions", longs(orders, Order::sagaVersion))
-                .param("versions", longs(orders, Order::version))
-                .param("updateds", texts(orders, Order::updatedAt))
-                .param("receiveds", texts(orders, Order::receivedAt))
-                .param("holds", texts(orders, Order::hold))
-                .update();
     }
 
     @Override
@@ -275,18 +171,5 @@ class JdbcOrders implements Orders {
                 .param("status", status == null ? null : status.name())
                 .query(Long.class)
                 .single();
-    }
-
-    /// A column of something that not every order has.
-    private static <P> @Nullable String[] parts(
-            Collection<Order> orders,
-            Function<Order, @Nullable P> part,
-            Function<P, @Nullable Object> column) {
-        return texts(
-                orders,
-                order -> {
-                    var found = part.apply(order);
-                    return found == null ? null : column.apply(found);
-                });
     }
 }

@@ -2,6 +2,7 @@ package com.winemall.order.ordering.persistence;
 
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
@@ -9,13 +10,17 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.ordering.DiscountShares;
-import com.winemall.order.ordering.Fulfilment;
-import com.winemall.order.ordering.FulfilmentHold;
-import com.winemall.order.ordering.LineItem;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
-import com.winemall.order.ordering.Pickup;
+import com.winemall.order.core.Bill;
+import com.winemall.order.core.DiscountShares;
+import com.winemall.order.core.Fulfilment;
+import com.winemall.order.core.FulfilmentHold;
+import com.winemall.order.core.LineItem;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.Order.Cancellation;
+import com.winemall.order.core.Order.Shipment;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.Pickup;
+import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -25,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads orders from rows of `customer_order`.
+/// Orders as rows of `customer_order`.
 final class OrderRows {
 
     /// `select *` would fail when a newer version adds a column during a rolling update.
@@ -43,44 +48,124 @@ final class OrderRows {
                     .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .build();
 
+    static final SqlTable<Order> PLACED =
+            new SqlTable<>(
+                    "customer_order",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Order::id),
+                            column("customer_id", "uuid", Order::customerId),
+                            column("status", "text", Order::status),
+                            column("lines", "jsonb", it -> json(it.lines())),
+                            column("coupon_code", "text", it -> it.checkout().couponCode()),
+                            column("when_out_of_stock", "text", Order::whenOutOfStock),
+                            column("event_id", "uuid", Order::eventId),
+                            column("wait_until", "timestamptz", Order::waitUntil),
+                            column("due_at", "timestamptz", Order::dueAt),
+                            column("version", "bigint", Order::version),
+                            column("placed_at", "timestamptz", Order::placedAt),
+                            column("updated_at", "timestamptz", Order::updatedAt),
+                            column("traceparent", "text", it -> it.checkout().traceparent()),
+                            column("fulfilment", "jsonb", it -> json(it.fulfilment())),
+                            column("terms_version", "text", it -> it.checkout().termsVersion())));
+
+    static final SqlTable<Order> CHANGED =
+            new SqlTable<>(
+                    "customer_order",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Order::id),
+                            column("status", "text", Order::status),
+                            column("reason", "text", Order::reason),
+                            column("lines", "jsonb", it -> json(it.lines())),
+                            column("subtotal", "bigint", it -> it.bill().subtotal()),
+                            column("discount", "bigint", it -> it.bill().discount()),
+                            column("delivery_cost", "bigint", it -> it.bill().deliveryCost()),
+                            column("total", "bigint", Order::total),
+                            column("payment_due_at", "timestamptz", Order::paymentDueAt),
+                            column("position", "integer", Order::position),
+                            column(
+                                    "cancel_reason",
+                                    "text",
+                                    it -> convert(it.cancellation(), Cancellation::reason)),
+                            column(
+                                    "cancel_note",
+                                    "text",
+                                    it ->
+                                            it.cancellation() == null
+                                                    ? null
+                                                    : it.cancellation().note()),
+                            column(
+                                    "carrier",
+                                    "text",
+                                    it -> convert(it.shipment(), Shipment::carrier)),
+                            column(
+                                    "tracking_number",
+                                    "text",
+                                    it -> convert(it.shipment(), Shipment::trackingNumber)),
+                            column("fulfilment", "jsonb", it -> json(it.fulfilment())),
+                            column("pickup", "jsonb", it -> json(it.pickup())),
+                            column("received_at", "timestamptz", Order::receivedAt),
+                            column("hold", "text", Order::hold),
+                            column("due_at", "timestamptz", Order::dueAt),
+                            column("saga_version", "bigint", Order::sagaVersion),
+                            column("version", "bigint", Order::version),
+                            column("updated_at", "timestamptz", Order::updatedAt)));
+
     private OrderRows() {}
 
     static Order order(ResultSet row, int number) throws SQLException {
-        var cancelReason = row.getString("cancel_reason");
-        var carrier = row.getString("carrier");
-        return new Order(
+        var bill =
+                new Bill(
+                        lines(row),
+                        row.getLong("subtotal"),
+                        row.getLong("discount"),
+                        row.getLong("delivery_cost"));
+        return new Order(placement(row), bill, progress(row), handover(row));
+    }
+
+    private static Order.Placement placement(ResultSet row) throws SQLException {
+        return new Order.Placement(
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
+                WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
+                convert(row.getObject("event_id", UUID.class), EventId::new),
+                new Order.Checkout(
+                        convert(row.getString("coupon_code"), CouponCode::new),
+                        row.getString("terms_version"),
+                        row.getString("traceparent")),
+                instant(row, "placed_at"),
+                instant(row, "wait_until"));
+    }
+
+    private static Order.Progress progress(ResultSet row) throws SQLException {
+        var cancelReason = convert(row.getString("cancel_reason"), CancelReason::valueOf);
+        return new Order.Progress(
                 OrderStatus.valueOf(row.getString("status")),
                 convert(row.getString("reason"), CancelReason::valueOf),
-                lines(row),
-                convert(row.getString("coupon_code"), CouponCode::new),
-                WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
-                row.getLong("subtotal"),
-                row.getLong("discount"),
-                row.getLong("delivery_cost"),
-                instantOrNull(row, "payment_due_at"),
                 row.getObject("position", Integer.class),
-                convert(row.getObject("event_id", UUID.class), EventId::new),
-                instant(row, "wait_until"),
+                instantOrNull(row, "payment_due_at"),
                 cancelReason == null
                         ? null
-                        : new Order.Cancellation(
-                                CancelReason.valueOf(cancelReason), row.getString("cancel_note")),
-                carrier == null
-                        ? null
-                        : new Order.Shipment(carrier, row.getString("tracking_number")),
+                        : new Cancellation(cancelReason, row.getString("cancel_note")),
                 instantOrNull(row, "due_at"),
                 row.getLong("saga_version"),
                 row.getLong("version"),
-                instant(row, "placed_at"),
-                instant(row, "updated_at"),
-                row.getString("traceparent"),
+                instant(row, "updated_at"));
+    }
+
+    private static Order.Handover handover(ResultSet row) throws SQLException {
+        var carrier = row.getString("carrier");
+        return new Order.Handover(
                 convert(row.getString("fulfilment"), it -> JSON.readValue(it, Fulfilment.class)),
+                carrier == null ? null : new Shipment(carrier, row.getString("tracking_number")),
                 convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class)),
-                row.getString("terms_version"),
                 instantOrNull(row, "received_at"),
                 convert(row.getString("hold"), FulfilmentHold::valueOf));
+    }
+
+    private static @Nullable String json(@Nullable Object value) {
+        return convert(value, JSON::writeValueAsString);
     }
 
     private static List<LineItem> lines(ResultSet row) throws SQLException {

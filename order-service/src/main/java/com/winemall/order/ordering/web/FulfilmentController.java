@@ -1,14 +1,14 @@
 package com.winemall.order.ordering.web;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.FulfilmentRules;
+import com.winemall.order.core.FulfilmentRules.Outcome;
+import com.winemall.order.core.FulfilmentSettings;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.Store;
+import com.winemall.order.core.StoreId;
 import com.winemall.order.ordering.FindReadyOrdersHandler;
-import com.winemall.order.ordering.FulfilOrderHandler;
-import com.winemall.order.ordering.FulfilOrderHandler.Outcome;
-import com.winemall.order.ordering.FulfilmentSettings;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.Pickup;
-import com.winemall.order.ordering.Store;
-import com.winemall.order.ordering.StoreId;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -17,12 +17,15 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
-import java.time.Clock;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -36,20 +39,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class FulfilmentController {
 
-    private final FulfilOrderHandler fulfilling;
+    private static final Logger log = LoggerFactory.getLogger(FulfilmentController.class);
+
+    private final SecureRandom random = new SecureRandom();
+    private final OrderBatches batches;
     private final FindReadyOrdersHandler finding;
     private final FulfilmentSettings settings;
-    private final Clock clock;
 
     FulfilmentController(
-            FulfilOrderHandler fulfilling,
-            FindReadyOrdersHandler finding,
-            FulfilmentSettings settings,
-            Clock clock) {
-        this.fulfilling = fulfilling;
+            OrderBatches batches, FindReadyOrdersHandler finding, FulfilmentSettings settings) {
+        this.batches = batches;
         this.finding = finding;
         this.settings = settings;
-        this.clock = clock;
     }
 
     /// Empty if orders cannot be collected.
@@ -71,7 +72,12 @@ class FulfilmentController {
     @PutMapping("/api/orders/{id}/fulfilment")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
         var wanted = body.resolve(settings, "");
-        return OrderView.of(done(id, fulfilling.choose(new OrderId(id), caller.id(), wanted)));
+        var outcome =
+                batches.change(
+                        new OrderId(id),
+                        order -> order.customerId().equals(caller.id()),
+                        it -> it.fulfilment().choose(wanted));
+        return OrderView.of(done(id, outcome));
     }
 
     /// The orders that wait under the code that a customer shows.
@@ -91,14 +97,14 @@ class FulfilmentController {
     OrderView ready(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
         var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
-        return OrderView.forStaff(done(id, fulfilling.ready(new OrderId(id), store)));
+        // Guessing is limited by Pickup.
+        var code = "%06d".formatted(random.nextInt(1_000_000));
+        return byStaff(id, it -> it.ready(store, code));
     }
 
     @PostMapping("/api/orders/{id}/collection")
     OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
-        var by = new Pickup.Collection(caller.id(), caller.name(), clock.instant());
-        return OrderView.forStaff(
-                done(id, fulfilling.collect(new OrderId(id), digitsOf(body.code()), by)));
+        return byStaff(id, it -> it.collect(digitsOf(body.code()), caller.id(), caller.name()));
     }
 
     /// Of a code as people write it down: `123 456`.
@@ -110,17 +116,25 @@ class FulfilmentController {
     @PostMapping("/api/orders/{id}/shipment")
     OrderView ship(@PathVariable UUID id, @Valid @RequestBody NewShipment body) {
         var shipment = new Order.Shipment(body.carrier().strip(), body.trackingNumber().strip());
-        return OrderView.forStaff(done(id, fulfilling.ship(new OrderId(id), shipment)));
+        return byStaff(id, it -> it.ship(shipment));
     }
 
     @DeleteMapping("/api/orders/{id}/shipment")
     OrderView withdraw(@PathVariable UUID id) {
-        return OrderView.forStaff(done(id, fulfilling.withdrawShipment(new OrderId(id))));
+        return byStaff(id, FulfilmentRules::withdrawShipment);
     }
 
     @PostMapping("/api/orders/{id}/delivery")
     OrderView deliver(@PathVariable UUID id) {
-        return OrderView.forStaff(done(id, fulfilling.deliver(new OrderId(id))));
+        return byStaff(id, FulfilmentRules::deliver);
+    }
+
+    private OrderView byStaff(UUID id, Function<FulfilmentRules, Outcome> rule) {
+        var outcome = batches.change(new OrderId(id), it -> rule.apply(it.fulfilment()));
+        if (outcome.orElse(null) instanceof Outcome.WrongCode) {
+            log.atWarn().addKeyValue("orderId", id).log("wrong pick-up code");
+        }
+        return OrderView.forStaff(done(id, outcome));
     }
 
     private static Order done(UUID id, Optional<Outcome> outcome) {

@@ -1,8 +1,8 @@
 package com.winemall.order.ordering.web;
 
-import com.winemall.order.ordering.Fulfilment;
-import com.winemall.order.ordering.FulfilmentSettings;
-import com.winemall.order.ordering.StoreId;
+import com.winemall.order.core.Fulfilment;
+import com.winemall.order.core.FulfilmentSettings;
+import com.winemall.order.core.StoreId;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;

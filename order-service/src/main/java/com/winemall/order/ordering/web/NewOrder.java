@@ -5,10 +5,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.ordering.FulfilmentSettings;
-import com.winemall.order.ordering.LineItem;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderTimes;
+import com.winemall.order.core.FulfilmentSettings;
+import com.winemall.order.core.LineItem;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderTimes;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -59,13 +59,13 @@ record NewOrder(
                                         line.quantity(),
                                         line.shownPrice()))
                         .toList(),
-                couponCode == null ? null : new CouponCode(couponCode),
                 whenOutOfStock == null ? WhenOutOfStock.CANCEL : whenOutOfStock,
-                null,
-                times,
-                now,
-                traceparent,
+                new Order.Checkout(
+                        couponCode == null ? null : new CouponCode(couponCode),
+                        termsVersion,
+                        traceparent),
                 fulfilment == null ? null : fulfilment.resolve(settings, "fulfilment."),
-                termsVersion);
+                times,
+                now);
     }
 }

@@ -2,10 +2,10 @@ package com.winemall.order.ordering.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.ordering.FulfilmentSettings;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
-import com.winemall.order.ordering.OrderTimes;
+import com.winemall.order.core.FulfilmentSettings;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.OrderTimes;
 import com.winemall.order.ordering.OrderWatchers;
 import com.winemall.order.ordering.Orders;
 import com.winemall.order.ordering.PlaceOrder;

@@ -1,7 +1,7 @@
 package com.winemall.order.ordering.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.ordering.Order;
+import com.winemall.order.core.Order;
 import com.winemall.order.ordering.OrderList;
 import com.winemall.order.ordering.OrderList.Search;
 import com.winemall.starter.web.CsvWriter;
@@ -55,10 +55,10 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                                         + (line.name() == null ? line.productId() : line.name()))
                         .collect(Collectors.joining("; ")),
                 order.units(),
-                order.subtotal(),
-                order.discount(),
+                order.bill().subtotal(),
+                order.bill().discount(),
                 order.total(),
-                order.couponCode(),
+                order.checkout().couponCode(),
                 wanted == null ? null : wanted.type(),
                 wanted == null ? null : wanted.storeId(),
                 address == null ? null : address.recipient(),
@@ -69,7 +69,7 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                 shipment == null ? null : shipment.carrier(),
                 shipment == null ? null : shipment.trackingNumber(),
                 order.updatedAt(),
-                order.deliveryCost(),
+                order.bill().deliveryCost(),
                 order.hold());
     }
 }

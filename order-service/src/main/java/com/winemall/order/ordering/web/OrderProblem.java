@@ -1,6 +1,6 @@
 package com.winemall.order.ordering.web;
 
-import com.winemall.order.ordering.Order;
+import com.winemall.order.core.Order;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import java.util.Map;

@@ -6,13 +6,13 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.ordering.Fulfilment;
-import com.winemall.order.ordering.FulfilmentHold;
-import com.winemall.order.ordering.LineItem;
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
-import com.winemall.order.ordering.Pickup;
-import com.winemall.order.ordering.StoreId;
+import com.winemall.order.core.Fulfilment;
+import com.winemall.order.core.FulfilmentHold;
+import com.winemall.order.core.LineItem;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.Pickup;
+import com.winemall.order.core.StoreId;
 import com.winemall.starter.web.Caller;
 import java.time.Instant;
 import java.util.List;
@@ -66,10 +66,10 @@ public record OrderView(
                 order.status(),
                 order.reason(),
                 order.linesLeft().stream().map(LineView::of).toList(),
-                order.couponCode(),
-                order.subtotal(),
-                order.discount(),
-                order.deliveryCost(),
+                order.checkout().couponCode(),
+                order.bill().subtotal(),
+                order.bill().discount(),
+                order.bill().deliveryCost(),
                 order.total(),
                 order.paymentDueAt(),
                 order.position(),
@@ -80,7 +80,7 @@ public record OrderView(
                 !forStaff && order.status() == OrderStatus.READY && order.pickup() != null
                         ? order.pickup().code()
                         : null,
-                order.termsVersion(),
+                order.checkout().termsVersion(),
                 order.hold(),
                 order.placedAt(),
                 order.updatedAt(),

@@ -1,9 +1,9 @@
 package com.winemall.order.ordering.web;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.OrderStatus;
 import com.winemall.order.ordering.OrderList;
 import com.winemall.order.ordering.OrderList.Search;
-import com.winemall.order.ordering.OrderStatus;
 import com.winemall.order.ordering.Orders;
 import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.PageOf;

@@ -1,7 +1,8 @@
 package com.winemall.order.payment.dispute;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.PaymentProvider.DisputeStatus;
+import com.winemall.order.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.payment.PaymentRefunds;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -28,12 +29,12 @@ class DisputeController {
             new Problem("NOT_DISPUTED", 409, "The order has no open dispute");
 
     private final Disputes disputes;
-    private final DisputeHandler handler;
+    private final OrderBatches batches;
     private final PaymentRefunds refunds;
 
-    DisputeController(Disputes disputes, DisputeHandler handler, PaymentRefunds refunds) {
+    DisputeController(Disputes disputes, OrderBatches batches, PaymentRefunds refunds) {
         this.disputes = disputes;
-        this.handler = handler;
+        this.batches = batches;
         this.refunds = refunds;
     }
 
@@ -41,9 +42,7 @@ class DisputeController {
     @GetMapping("/api/payments/disputes")
     PageOf<Disputes.OfOrder> list(
             @RequestParam(required = false) @Nullable UUID orderId, @Valid Paging paging) {
-        if (paging.after() != null) {
-            throw ProblemException.invalid("after", "is not known to this list: use page");
-        }
+        paging.refuseAfter();
         return PageOf.of(
                 disputes.list(orderId, paging.offset(), paging.size()),
                 paging,
@@ -58,7 +57,9 @@ class DisputeController {
             throw ProblemException.invalid("status", "must be LOST or CLOSED");
         }
         var order = new OrderId(orderId);
-        if (!handler.decide(order, body.status(), caller.name())) {
+        var decided =
+                batches.change(order, it -> it.disputes().decide(body.status(), caller.name()));
+        if (!decided.orElse(false)) {
             throw new ProblemException(NOT_DISPUTED, "It is decided, or was never disputed");
         }
         refunds.lookNow(order);

@@ -2,12 +2,16 @@ package com.winemall.order.payment.dispute;
 
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.PaymentProvider.Dispute;
-import com.winemall.order.payment.PaymentProvider.DisputeStatus;
+import com.winemall.order.core.OrderDispute;
+import com.winemall.order.core.PaymentProvider.Dispute;
+import com.winemall.order.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.ordering.OrderTable;
+import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,12 +22,23 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `dispute`. Its rows change only while their order is locked.
+/// The table `dispute`.
 @Repository
-class Disputes {
+class Disputes implements OrderTable<OrderDispute> {
 
-    private static final String COLUMNS =
-            "order_id, id, status, amount, reason, respond_by, opened_at";
+    private static final SqlTable<OrderDispute> TABLE =
+            new SqlTable<>(
+                    "dispute",
+                    "order_id, id",
+                    List.of(
+                            column("order_id", "uuid", OrderDispute::orderId),
+                            column("id", "text", it -> it.dispute().id()),
+                            column("status", "text", it -> it.dispute().status()),
+                            column("amount", "bigint", it -> it.dispute().amount()),
+                            column("reason", "text", it -> it.dispute().reason()),
+                            column("respond_by", "timestamptz", it -> it.dispute().respondBy()),
+                            column("opened_at", "timestamptz", it -> it.dispute().openedAt()),
+                            column("decided_by", "text", OrderDispute::decidedBy)));
 
     /// The open disputes, or all of one order.
     private static final String LISTED =
@@ -35,40 +50,19 @@ class Disputes {
         this.jdbc = jdbc;
     }
 
-    /// A decision that staff have recorded stays while the provider reports none.
-    ///
-    /// @param decidedBy null if the provider has reported it
-    /// @return whether it has changed
-    boolean store(OrderId order, Dispute dispute, @Nullable String decidedBy) {
+    @Override
+    public List<OrderDispute> of(Set<OrderId> orders) {
         return jdbc.sql(
-"""
-insert into dispute (%s, decided_by)
-values (:order, :id, :status, :amount, :reason, :respondBy, :openedAt, :by)
-on conflict (order_id, id) do update
-set status = excluded.status,
-    amount = excluded.amount,
-    reason = excluded.reason,
-    respond_by = excluded.respond_by,
-    decided_by = excluded.decided_by
-where (dispute.decided_by is null or excluded.status <> 'OPEN')
-  and (dispute.status, dispute.amount, dispute.respond_by)
-      is distinct from (excluded.status, excluded.amount, excluded.respond_by)
-"""
-                                        .formatted(COLUMNS))
-                        .param("order", order.value())
-                        .param("id", dispute.id())
-                        .param("status", dispute.status().name())
-                        .param("amount", dispute.amount())
-                        .param("reason", dispute.reason())
-                        .param("respondBy", utc(dispute.respondBy()))
-                        .param("openedAt", utc(dispute.openedAt()))
-                        .param("by", decidedBy)
-                        .update()
-                == 1;
+                        "select %s from dispute where order_id = any(:ids::uuid[])"
+                                .formatted(TABLE.names()))
+                .param("ids", texts(orders, OrderId::value))
+                .query(Disputes::row)
+                .list();
     }
 
-    List<Dispute> of(OrderId order) {
-        return list(order.value(), 0, Integer.MAX_VALUE).stream().map(OfOrder::dispute).toList();
+    @Override
+    public void store(List<OrderDispute> rows) {
+        TABLE.store(jdbc, rows);
     }
 
     Set<OrderId> undecided() {
@@ -81,7 +75,8 @@ where (dispute.decided_by is null or excluded.status <> 'OPEN')
     ///
     /// @param order null for the open disputes of all orders
     List<OfOrder> list(@Nullable UUID order, long offset, int size) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
 """
 select %s
 from dispute
@@ -89,12 +84,15 @@ where %s
 order by respond_by, opened_at, order_id, id
 offset :offset limit :size
 """
-                                .formatted(COLUMNS, LISTED))
+                                .formatted(TABLE.names(), LISTED))
                 .param("order", order)
                 .param("offset", offset)
                 .param("size", size)
                 .query(Disputes::row)
-                .list();
+                .list()
+                .stream()
+                .map(it -> new OfOrder(it.orderId(), it.dispute()))
+                .toList();
     }
 
     long count(@Nullable UUID order) {
@@ -104,8 +102,8 @@ offset :offset limit :size
                 .single();
     }
 
-    private static OfOrder row(ResultSet row, int number) throws SQLException {
-        return new OfOrder(
+    private static OrderDispute row(ResultSet row, int number) throws SQLException {
+        return new OrderDispute(
                 new OrderId(row.getObject("order_id", UUID.class)),
                 new Dispute(
                         row.getString("id"),
@@ -113,7 +111,8 @@ offset :offset limit :size
                         row.getLong("amount"),
                         row.getString("reason"),
                         instantOrNull(row, "respond_by"),
-                        instant(row, "opened_at")));
+                        instant(row, "opened_at")),
+                row.getString("decided_by"));
     }
 
     record OfOrder(OrderId orderId, @JsonUnwrapped Dispute dispute) {}

@@ -3,9 +3,9 @@ package com.winemall.order.payment.extension;
 import static com.winemall.order.ordering.web.OrderProblem.refused;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.ExtensionRules.Outcome;
 import com.winemall.order.ordering.web.OrderProblem;
 import com.winemall.order.ordering.web.OrderView;
-import com.winemall.order.payment.extension.ExtendPaymentHandler.Outcome;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -27,7 +27,8 @@ class PaymentExtensionController {
     /// queued for the wine.
     @PostMapping("/api/orders/{id}/payment-extensions")
     OrderView extend(Caller caller, @PathVariable UUID id) {
-        return switch (extending.handle(new OrderId(id), caller.id())) {
+        var outcome = extending.handle(new OrderId(id), caller.id());
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Extended(var order) -> OrderView.of(order);
             case Outcome.OthersWait(var order) ->
                     throw refused(
@@ -48,7 +49,6 @@ class PaymentExtensionController {
                     throw new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
                             "product-service has not answered yet; the deadline moves when it does");
-            case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
         };
     }
 }

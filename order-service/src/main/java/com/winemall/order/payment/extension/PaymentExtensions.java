@@ -1,20 +1,35 @@
 package com.winemall.order.payment.extension;
 
-import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
-import java.util.Collection;
-import java.util.Map;
+import com.winemall.order.core.PaymentExtension;
+import com.winemall.order.ordering.OrderTable;
+import com.winemall.starter.jdbc.SqlTable;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Stored requests for more time to pay, one for each order. The lock of the order guards them.
+/// Stored requests for more time to pay, one for each order.
 @Repository
-class PaymentExtensions {
+class PaymentExtensions implements OrderTable<PaymentExtension> {
+
+    private static final SqlTable<PaymentExtension> TABLE =
+            new SqlTable<>(
+                    "payment_extension",
+                    "order_id",
+                    List.of(
+                            column("order_id", "uuid", PaymentExtension::orderId),
+                            column("number", "integer", PaymentExtension::number),
+                            column("granted", "integer", PaymentExtension::granted),
+                            column("status", "text", PaymentExtension::status),
+                            column(
+                                    "payment_due_at",
+                                    "timestamptz",
+                                    PaymentExtension::paymentDueAt)));
 
     private final JdbcClient jdbc;
 
@@ -22,44 +37,18 @@ class PaymentExtensions {
         this.jdbc = jdbc;
     }
 
-    /// Orders without a request are left out.
-    Map<OrderId, PaymentExtension> of(Set<OrderId> orders) {
-        return jdbc
-                .sql(
-                        """
-                        select order_id, number, granted, status, payment_due_at
-                        from payment_extension
-                        where order_id = any(:orders::uuid[])
-                        """)
-                .param("orders", texts(orders, OrderId::value))
+    @Override
+    public List<PaymentExtension> of(Set<OrderId> orders) {
+        return jdbc.sql(
+                        "select %s from payment_extension where order_id = any(:ids::uuid[])"
+                                .formatted(TABLE.names()))
+                .param("ids", texts(orders, OrderId::value))
                 .query(new SimplePropertyRowMapper<>(PaymentExtension.class))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(PaymentExtension::orderId, extension -> extension));
+                .list();
     }
 
-    void store(Collection<PaymentExtension> extensions) {
-        if (extensions.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        insert into payment_extension (
-                            order_id, number, granted, status, payment_due_at)
-                        select *
-                        from unnest(:orders::uuid[], :numbers::integer[], :granteds::integer[],
-                                    :statuses::text[], :dues::timestamptz[])
-                        on conflict (order_id) do update
-                        set number = excluded.number,
-                            granted = excluded.granted,
-                            status = excluded.status,
-                            payment_due_at = excluded.payment_due_at
-                        """)
-                .param("orders", texts(extensions, PaymentExtension::orderId))
-                .param("numbers", ints(extensions, PaymentExtension::number))
-                .param("granteds", ints(extensions, PaymentExtension::granted))
-                .param("statuses", texts(extensions, PaymentExtension::status))
-                .param("dues", texts(extensions, PaymentExtension::paymentDueAt))
-                .update();
+    @Override
+    public void store(List<PaymentExtension> rows) {
+        TABLE.store(jdbc, rows);
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.order.payment.http;
 
-import com.winemall.order.payment.PaymentProvider.Unknown;
+import com.winemall.order.core.PaymentProvider.Unknown;
 import com.winemall.order.payment.ProviderGuard;
 import com.winemall.starter.web.HttpTimeouts;
 import io.github.resilience4j.bulkhead.BulkheadFullException;

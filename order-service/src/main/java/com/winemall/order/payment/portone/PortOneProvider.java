@@ -4,10 +4,10 @@ import static com.winemall.order.payment.portone.PortOneClient.isUnderWay;
 import static com.winemall.order.payment.portone.PortOneClient.isUnknownPayment;
 import static com.winemall.order.payment.portone.PortOneClient.reason;
 
-import com.winemall.order.payment.Charge;
-import com.winemall.order.payment.PaymentMode;
-import com.winemall.order.payment.PaymentProvider;
-import com.winemall.order.payment.PaymentToken;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentToken;
 import com.winemall.order.payment.ProviderGuard;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.Secret;

@@ -1,15 +1,15 @@
 package com.winemall.order.payment.portone;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.PaymentMode;
-import com.winemall.order.payment.PaymentProvider.Dispute;
-import com.winemall.order.payment.PaymentProvider.DisputeStatus;
-import com.winemall.order.payment.PaymentProvider.Intent;
-import com.winemall.order.payment.PaymentProvider.Money;
-import com.winemall.order.payment.PaymentProvider.RefundAnswer;
-import com.winemall.order.payment.PaymentProvider.RefundFailed;
-import com.winemall.order.payment.PaymentProvider.RefundPending;
-import com.winemall.order.payment.PaymentProvider.Refunded;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider.Dispute;
+import com.winemall.order.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.core.PaymentProvider.Intent;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.core.PaymentProvider.RefundFailed;
+import com.winemall.order.core.PaymentProvider.RefundPending;
+import com.winemall.order.core.PaymentProvider.Refunded;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;

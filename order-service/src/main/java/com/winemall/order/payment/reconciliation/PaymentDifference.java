@@ -2,11 +2,11 @@ package com.winemall.order.payment.reconciliation;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.Payment;
-import com.winemall.order.payment.PaymentMode;
-import com.winemall.order.payment.PaymentProvider.LedgerEntry;
-import com.winemall.order.payment.PaymentProvider.Money;
-import com.winemall.order.payment.PaymentStatus;
+import com.winemall.order.core.Payment;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentStatus;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,20 +1,20 @@
 package com.winemall.order.payment.reconciliation;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.Charge;
-import com.winemall.order.payment.PaymentMode;
-import com.winemall.order.payment.PaymentProvider;
-import com.winemall.order.payment.PaymentProvider.Intent;
-import com.winemall.order.payment.PaymentProvider.LedgerEntry;
-import com.winemall.order.payment.PaymentProvider.LedgerUnavailable;
-import com.winemall.order.payment.PaymentProvider.Money;
-import com.winemall.order.payment.PaymentProvider.NotKnown;
-import com.winemall.order.payment.PaymentProvider.Unknown;
-import com.winemall.order.payment.PaymentStatus;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentProvider.Intent;
+import com.winemall.order.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.core.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentProvider.NotKnown;
+import com.winemall.order.core.PaymentProvider.Unknown;
+import com.winemall.order.core.PaymentStatus;
+import com.winemall.order.core.Refund;
+import com.winemall.order.core.RefundState;
 import com.winemall.order.payment.Payments;
 import com.winemall.order.payment.dispute.DisputeHandler;
-import com.winemall.order.payment.refund.Refund;
-import com.winemall.order.payment.refund.RefundState;
 import com.winemall.order.payment.refund.Refunds;
 import com.winemall.starter.audit.Check;
 import com.winemall.starter.audit.Comparison;
@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -156,7 +157,7 @@ class ProviderLedger implements Comparison {
     /// What the provider keeps of an order's refunds: those on their way, and those that reached
     /// the customer in another way.
     private long notRefundedByProvider(OrderId order) {
-        return refunds.of(order).stream()
+        return refunds.of(Set.of(order)).stream()
                 .filter(refund -> refund.state() != RefundState.REFUNDED)
                 .mapToLong(Refund::amount)
                 .sum();

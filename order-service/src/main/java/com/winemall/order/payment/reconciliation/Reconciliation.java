@@ -1,7 +1,7 @@
 package com.winemall.order.payment.reconciliation;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.core.PaymentProvider.LedgerUnavailable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,7 @@
 package com.winemall.order.payment.refund;
 
+import com.winemall.order.core.Refund;
+import com.winemall.order.core.RefundState;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -29,19 +31,17 @@ class OpenRefundController {
             new Problem("REFUND_NOT_FAILED", 409, "The refund has not failed");
 
     private final Refunds refunds;
-    private final RefundHandler handler;
+    private final RefundCalls calls;
 
-    OpenRefundController(Refunds refunds, RefundHandler handler) {
+    OpenRefundController(Refunds refunds, RefundCalls calls) {
         this.refunds = refunds;
-        this.handler = handler;
+        this.calls = calls;
     }
 
     @GetMapping
     PageOf<Refund> list(
             @RequestParam(required = false) @Nullable RefundState state, @Valid Paging paging) {
-        if (paging.after() != null) {
-            throw ProblemException.invalid("after", "is not known to this list: use page");
-        }
+        paging.refuseAfter();
         return PageOf.of(
                 refunds.open(state, paging.offset(), paging.size()),
                 paging,
@@ -51,13 +51,14 @@ class OpenRefundController {
     /// Asks the provider once more.
     @PostMapping("/{id}/retry")
     Refund retry(@PathVariable UUID id) {
-        return handler.retry(find(id)).orElseThrow(() -> notFailed(id));
+        return calls.change(find(id), rules -> rules.retry(id)).orElseThrow(() -> notFailed(id));
     }
 
     /// Records that staff have paid it in another way, and tells the customer.
     @PostMapping("/{id}/settlement")
     Refund settle(Caller caller, @PathVariable UUID id, @Valid @RequestBody Settlement body) {
-        return handler.settle(find(id), body.settlement().strip(), caller.name())
+        var words = body.settlement().strip();
+        return calls.change(find(id), rules -> rules.settle(id, words, caller.name()))
                 .orElseThrow(() -> notFailed(id));
     }
 

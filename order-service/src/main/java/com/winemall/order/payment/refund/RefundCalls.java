@@ -1,68 +1,60 @@
 package com.winemall.order.payment.refund;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.Charge;
-import com.winemall.order.payment.PaymentMode;
-import com.winemall.order.payment.PaymentProvider;
-import com.winemall.order.payment.PaymentProvider.Intent;
-import com.winemall.order.payment.PaymentProvider.NotKnown;
-import com.winemall.order.payment.PaymentProvider.RefundAnswer;
-import com.winemall.order.payment.PaymentProvider.RefundFailed;
-import com.winemall.order.payment.PaymentProvider.Refunded;
-import com.winemall.order.payment.PaymentProvider.Unknown;
+import com.winemall.order.core.OrderBatch;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.Refund;
+import com.winemall.order.core.RefundRules;
+import com.winemall.order.core.RefundSteps;
+import com.winemall.order.ordering.OrderBatchListener;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.payment.PaymentRefunds;
 import com.winemall.order.payment.Payments;
 import com.winemall.order.payment.dispute.DisputeHandler;
 import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Sees each refund through at the provider. It looks at the payment first, and asks for the refund
-/// only if the provider does not have it yet; so a repeated call pays once, also after the provider
-/// has forgotten its key.
+/// Sees each refund through at the provider.
 @Component
-class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds {
+class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds, OrderBatchListener {
 
     private static final int CALLS_MAX = 16;
-
-    /// Longer than the three calls that a refund may take.
-    private static final Duration LEASE = Duration.ofSeconds(20);
+    private static final Logger log = LoggerFactory.getLogger(RefundCalls.class);
 
     private final Refunds refunds;
-    private final RefundHandler handler;
+    private final OrderBatches batches;
     private final Payments payments;
-    private final PaymentProvider provider;
-    private final DisputeHandler disputes;
-    private final PaymentMode mode;
+    private final RefundSteps steps;
     private final Clock clock;
 
     RefundCalls(
             Refunds refunds,
-            RefundHandler handler,
+            OrderBatches batches,
             Payments payments,
             PaymentProvider provider,
             DisputeHandler disputes,
             PaymentMode mode,
             Clock clock) {
-        super("refunds", CALLS_MAX, LEASE, clock);
+        super("refunds", CALLS_MAX, Refund.LEASE, clock);
         this.refunds = refunds;
-        this.handler = handler;
+        this.batches = batches;
         this.payments = payments;
-        this.provider = provider;
-        this.disputes = disputes;
-        this.mode = mode;
+        this.steps = new RefundSteps(provider, mode, disputes::updateAndList);
         this.clock = clock;
     }
 
     @Override
-    public void request(UUID id, OrderId order, long amount) {
-        var refund = Refund.requested(id, order, amount, clock.instant(), leaseEnd());
-        if (refunds.insert(refund)) {
-            callAfterCommit(List.of(refund));
+    public void stored(OrderBatch batch) {
+        if (!batch.refundCalls().isEmpty()) {
+            callAfterCommit(batch.refundCalls());
         }
     }
 
@@ -83,28 +75,31 @@ class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds {
 
     @Override
     protected void call(Refund refund) {
-        var payment = payments.find(refund.orderId()).orElseThrow();
-        handler.answered(
-                refund,
-                payment.isFromTrialBefore(mode) ? new Refunded() : ask(refund, payment.charge()));
+        var answer = steps.next(refund, payments.find(refund.orderId()).orElseThrow());
+        change(refund, rules -> rules.answered(refund, answer));
     }
 
-    private RefundAnswer ask(Refund refund, Charge charge) {
-        return switch (provider.find(charge)) {
-            case Intent intent -> {
-                var disputed = disputes.update(refund.orderId(), intent.disputes());
-                yield refund.answerIn(intent, disputed)
-                        .orElseGet(() ->
-                                provider.refund(
-                                        charge.withReference(intent.reference()),
-                                        refund.request(intent)));
-            }
-            // The shop has other keys, or another provider, than when the order was paid.
-            case NotKnown _ ->
-                    refund.state() == RefundState.REFUNDED
-                            ? new Refunded()
-                            : new RefundFailed("the provider does not know the payment");
-            case Unknown unknown -> unknown;
-        };
+    /// @return the refund after the change; empty if the rule did not apply
+    Optional<Refund> change(Refund before, Function<RefundRules, Optional<Refund>> rule) {
+        var changed =
+                batches.change(before.orderId(), it -> rule.apply(it.refunds())).orElseThrow();
+        changed.ifPresent(after -> log(before, after));
+        return changed;
+    }
+
+    private static void log(Refund before, Refund after) {
+        boolean hasMoved = after.state() != before.state();
+        if (hasMoved || (after.error() != null && after.dueAt() != null)) {
+            (after.error() == null || after.state().isPaid() ? log.atInfo() : log.atWarn())
+                    .addKeyValue("orderId", after.orderId())
+                    .addKeyValue("refundId", after.id())
+                    .addKeyValue("state", after.state())
+                    .addKeyValue("attempt", after.attempt())
+                    .addKeyValue("error", after.error())
+                    .log(
+                            hasMoved
+                                    ? "refund state changed"
+                                    : "refund not confirmed; will be retried");
+        }
     }
 }

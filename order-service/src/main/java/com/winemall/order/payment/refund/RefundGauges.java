@@ -1,5 +1,6 @@
 package com.winemall.order.payment.refund;
 
+import com.winemall.order.core.RefundState;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

@@ -3,28 +3,48 @@ package com.winemall.order.payment.refund;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Refund;
+import com.winemall.order.core.RefundState;
+import com.winemall.order.ordering.OrderTable;
+import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `refund`. The state of a row changes only while its order is locked.
+/// The table `refund`. Only `due_at` changes without the lock of the order.
 @Repository
-public class Refunds {
+public class Refunds implements OrderTable<Refund> {
 
-    private static final String COLUMNS =
-"""
-id, order_id, amount, state, attempt, error, settlement, settled_by, requested_at,
-since, due_at
-""";
+    private static final SqlTable<Refund> TABLE =
+            new SqlTable<>(
+                    "refund",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Refund::id),
+                            column("order_id", "uuid", Refund::orderId),
+                            column("amount", "bigint", Refund::amount),
+                            column("state", "text", Refund::state),
+                            column("attempt", "integer", Refund::attempt),
+                            column("error", "text", Refund::error),
+                            column("settlement", "text", Refund::settlement),
+                            column("settled_by", "text", Refund::settledBy),
+                            column("requested_at", "timestamptz", Refund::requestedAt),
+                            column("since", "timestamptz", Refund::since),
+                            column("due_at", "timestamptz", Refund::dueAt)));
+
+    private static final String COLUMNS = TABLE.names();
 
     /// As the index `refund_open` has it.
     private static final String OPEN = "state in ('REQUESTED', 'ACCEPTED', 'HELD', 'FAILED')";
@@ -37,45 +57,20 @@ since, due_at
         this.jdbc = jdbc;
     }
 
-    /// @return false if there is one with this id
-    boolean insert(Refund refund) {
-        return withColumns(
-                        refund,
-"""
-insert into refund (%s)
-values (:id, :order, :amount, :state, :attempt, :error, :settlement, :settledBy,
-        :requestedAt, :since, :dueAt)
-on conflict (id) do nothing
-"""
+    /// Ordered by time.
+    @Override
+    public List<Refund> of(Set<OrderId> orders) {
+        return jdbc.sql(
+                        "select %s from refund where order_id = any(:ids::uuid[]) order by requested_at, id"
                                 .formatted(COLUMNS))
-                == 1;
+                .param("ids", texts(orders, OrderId::value))
+                .query(Refunds::refund)
+                .list();
     }
 
-    void update(Refund refund) {
-        withColumns(
-                refund,
-"""
-update refund
-set state = :state, attempt = :attempt, error = :error, settlement = :settlement,
-    settled_by = :settledBy, since = :since, due_at = :dueAt
-where id = :id
-""");
-    }
-
-    private int withColumns(Refund refund, String statement) {
-        return jdbc.sql(statement)
-                .param("id", refund.id())
-                .param("order", refund.orderId().value())
-                .param("amount", refund.amount())
-                .param("state", refund.state().name())
-                .param("attempt", refund.attempt())
-                .param("error", refund.error())
-                .param("settlement", refund.settlement())
-                .param("settledBy", refund.settledBy())
-                .param("requestedAt", utc(refund.requestedAt()))
-                .param("since", utc(refund.since()))
-                .param("dueAt", utc(refund.dueAt()))
-                .update();
+    @Override
+    public void store(List<Refund> rows) {
+        TABLE.store(jdbc, rows);
     }
 
     public Optional<Refund> find(UUID id) {
@@ -83,17 +78,6 @@ where id = :id
                 .param("id", id)
                 .query(Refunds::refund)
                 .optional();
-    }
-
-    /// Ordered by time.
-    public List<Refund> of(OrderId order) {
-        return jdbc.sql(
-                        "select "
-                                + COLUMNS
-                                + " from refund where order_id = :order order by requested_at, id")
-                .param("order", order.value())
-                .query(Refunds::refund)
-                .list();
     }
 
     void lookNow(OrderId order, Instant now) {

@@ -1,10 +1,10 @@
 package com.winemall.order.payment.simulator;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.Charge;
-import com.winemall.order.payment.PaymentMode;
-import com.winemall.order.payment.PaymentProvider;
-import com.winemall.order.payment.PaymentToken;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentToken;
 import com.winemall.order.payment.ProviderGuard;
 import com.winemall.order.payment.http.ProviderClient;
 import com.winemall.order.payment.http.ProviderClient.Reply;

@@ -1,25 +1,25 @@
 package com.winemall.order.payment.webhook;
 
-import com.winemall.order.ordering.Order;
-import com.winemall.order.ordering.OrderStatus;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.LockedOrder;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.PayOrder;
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentProvider.About;
+import com.winemall.order.core.PaymentProvider.DisputeOpened;
+import com.winemall.order.core.PaymentProvider.Intent;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentProvider.Unknown;
+import com.winemall.order.core.PaymentToken;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.ordering.Orders;
-import com.winemall.order.payment.Charge;
-import com.winemall.order.payment.PayOrder;
 import com.winemall.order.payment.PayOrderHandler;
-import com.winemall.order.payment.Payment;
-import com.winemall.order.payment.PaymentProvider;
-import com.winemall.order.payment.PaymentProvider.About;
-import com.winemall.order.payment.PaymentProvider.DisputeOpened;
-import com.winemall.order.payment.PaymentProvider.Intent;
-import com.winemall.order.payment.PaymentProvider.Money;
-import com.winemall.order.payment.PaymentProvider.Unknown;
 import com.winemall.order.payment.PaymentRefunds;
-import com.winemall.order.payment.PaymentStatus;
-import com.winemall.order.payment.PaymentToken;
 import com.winemall.order.payment.Payments;
 import com.winemall.order.payment.dispute.DisputeHandler;
 import java.time.Clock;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -37,6 +37,7 @@ class PaymentNoticeHandler {
     private final PaymentRefunds refunds;
     private final DisputeHandler disputes;
     private final Orders orders;
+    private final OrderBatches batches;
     private final Clock clock;
 
     PaymentNoticeHandler(
@@ -46,6 +47,7 @@ class PaymentNoticeHandler {
             PaymentRefunds refunds,
             DisputeHandler disputes,
             Orders orders,
+            OrderBatches batches,
             Clock clock) {
         this.provider = provider;
         this.paying = paying;
@@ -53,6 +55,7 @@ class PaymentNoticeHandler {
         this.refunds = refunds;
         this.disputes = disputes;
         this.orders = orders;
+        this.batches = batches;
         this.clock = clock;
     }
 
@@ -76,8 +79,9 @@ class PaymentNoticeHandler {
         if (!handle(new About(notice.orderId(), null))) {
             return false;
         }
-        payments.find(notice.orderId())
-                .ifPresent(payment -> disputes.opened(payment.orderId(), payment.amount()));
+        batches.changeAll(
+                Set.of(notice.orderId()),
+                batch -> batch.all().forEach(it -> it.disputes().opened()));
         return true;
     }
 
@@ -101,26 +105,20 @@ class PaymentNoticeHandler {
         var found = provider.find(charge);
         if (found instanceof Intent intent) {
             disputes.update(order.id(), intent.disputes());
-            if (intent.money() == Money.CAPTURED && expectsNoMoney(order, payment)) {
-                payments.returnLateCharge(order.id(), intent.amount(), clock.instant());
-                log.atWarn().addKeyValue("orderId", order.id()).log("late charge will be refunded");
-            } else if (intent.money() == Money.CAPTURED && isBeingReleased(payment)) {
-                // That call may have looked before the money arrived.
-                return false;
+            if (order.status().isEnded() && intent.money() == Money.CAPTURED) {
+                return batches.change(order.id(), it -> settleLateCharge(it, intent)).orElseThrow();
             }
         }
         return !(found instanceof Unknown);
     }
 
-    private static boolean isBeingReleased(@Nullable Payment payment) {
-        return payment != null
-                && payment.status() == PaymentStatus.RETURNING
-                && payment.capturedAt() == null;
-    }
-
-    private static boolean expectsNoMoney(Order order, @Nullable Payment payment) {
-        return payment == null
-                ? order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED
-                : payment.status() == PaymentStatus.RETURNED && payment.capturedAt() == null;
+    private static boolean settleLateCharge(LockedOrder locked, Intent intent) {
+        boolean isSettled = locked.payment().reported(intent);
+        if (!locked.batch().paymentCalls().isEmpty()) {
+            log.atWarn()
+                    .addKeyValue("orderId", locked.order().id())
+                    .log("late charge will be refunded");
+        }
+        return isSettled;
     }
 }

@@ -1,12 +1,12 @@
 package com.winemall.order.payment.webhook;
 
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentProvider.About;
+import com.winemall.order.core.PaymentProvider.BadSignature;
+import com.winemall.order.core.PaymentProvider.DisputeOpened;
+import com.winemall.order.core.PaymentProvider.Irrelevant;
+import com.winemall.order.core.PaymentProvider.Unknown;
 import com.winemall.order.ordering.web.OrderProblem;
-import com.winemall.order.payment.PaymentProvider;
-import com.winemall.order.payment.PaymentProvider.About;
-import com.winemall.order.payment.PaymentProvider.BadSignature;
-import com.winemall.order.payment.PaymentProvider.DisputeOpened;
-import com.winemall.order.payment.PaymentProvider.Irrelevant;
-import com.winemall.order.payment.PaymentProvider.Unknown;
 import com.winemall.starter.web.ProblemException;
 import java.util.HashMap;
 import java.util.Locale;

@@ -3,10 +3,10 @@ package com.winemall.order.ordering.web;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.order.ordering.Fulfilment;
-import com.winemall.order.ordering.FulfilmentSettings;
-import com.winemall.order.ordering.Store;
-import com.winemall.order.ordering.StoreId;
+import com.winemall.order.core.Fulfilment;
+import com.winemall.order.core.FulfilmentSettings;
+import com.winemall.order.core.Store;
+import com.winemall.order.core.StoreId;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -4,11 +4,11 @@ import static com.winemall.order.payment.RememberingProvider.WON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.payment.Payment;
-import com.winemall.order.payment.PaymentMode;
-import com.winemall.order.payment.PaymentProvider.LedgerEntry;
-import com.winemall.order.payment.PaymentProvider.Money;
-import com.winemall.order.payment.PaymentStatus;
+import com.winemall.order.core.Payment;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentStatus;
 import com.winemall.order.payment.reconciliation.PaymentDifference.Kind;
 import java.time.Instant;
 import java.util.UUID;

@@ -1,0 +1,44 @@
+package com.winemall.order.core;
+
+import org.jspecify.annotations.Nullable;
+
+/// How the customer wants to get an order.
+///
+/// @param storeId of a PICKUP
+/// @param address of a DELIVERY, as it was when the order was placed
+public record Fulfilment(Type type, @Nullable StoreId storeId, @Nullable Address address) {
+
+    public Fulfilment {
+        if ((type == Type.PICKUP) == (storeId == null)
+                || (type == Type.DELIVERY) == (address == null)) {
+            throw new IllegalArgumentException(type + " with " + storeId + " and " + address);
+        }
+    }
+
+    public static Fulfilment pickup(StoreId store) {
+        return new Fulfilment(Type.PICKUP, store, null);
+    }
+
+    public static Fulfilment delivery(Address address) {
+        return new Fulfilment(Type.DELIVERY, null, address);
+    }
+
+    public enum Type {
+        PICKUP,
+        DELIVERY
+    }
+
+    /// @param country two letters (ISO 3166-1)
+    public record Address(
+            String recipient,
+            String phone,
+            String postalCode,
+            String line1,
+            @Nullable String line2,
+            String country) {
+
+        public String lines() {
+            return line2 == null ? line1 : line1 + ", " + line2;
+        }
+    }
+}

@@ -1,0 +1,461 @@
+package com.winemall.order.core;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WhenOutOfStock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A customer's order. Only the transaction that has locked it changes it, through [LockedOrder].
+public final class Order {
+
+    private final Placement placement;
+    private Bill bill;
+    private OrderStatus status;
+    private @Nullable CancelReason reason;
+    private @Nullable Integer position;
+    private @Nullable Instant paymentDueAt;
+    private @Nullable Cancellation cancellation;
+    private @Nullable Instant dueAt;
+    private long sagaVersion;
+    private long version;
+    private Instant updatedAt;
+    private @Nullable Fulfilment fulfilment;
+    private @Nullable Shipment shipment;
+    private @Nullable Pickup pickup;
+    private @Nullable Instant receivedAt;
+    private @Nullable FulfilmentHold hold;
+
+    private final OrderStatus statusBefore;
+    private boolean changed;
+    private boolean visiblyChanged;
+
+    /// An order as it was stored.
+    public Order(Placement placement, Bill bill, Progress progress, Handover handover) {
+        this(placement, bill, progress.status, progress.version, progress.updatedAt);
+        reason = progress.reason;
+        position = progress.position;
+        paymentDueAt = progress.paymentDueAt;
+        cancellation = progress.cancellation;
+        dueAt = progress.dueAt;
+        sagaVersion = progress.sagaVersion;
+        fulfilment = handover.fulfilment;
+        shipment = handover.shipment;
+        pickup = handover.pickup;
+        receivedAt = handover.receivedAt;
+        hold = handover.hold;
+    }
+
+    private Order(
+            Placement placement, Bill bill, OrderStatus status, long version, Instant updatedAt) {
+        this.placement = placement;
+        this.bill = bill;
+        this.status = status;
+        this.statusBefore = status;
+        this.version = version;
+        this.updatedAt = updatedAt;
+    }
+
+    /// A new order, of a customer's checkout.
+    public static Order placed(
+            OrderId id,
+            CustomerId customer,
+            List<LineItem> lines,
+            WhenOutOfStock whenOutOfStock,
+            Checkout checkout,
+            @Nullable Fulfilment fulfilment,
+            OrderTimes times,
+            Instant now) {
+        var waitUntil = now.plus(times.waitMax());
+        var order =
+                pending(
+                        new Placement(id, customer, whenOutOfStock, null, checkout, now, waitUntil),
+                        lines,
+                        times);
+        order.fulfilment = fulfilment;
+        return order;
+    }
+
+    /// A new order, of an admission to a sale event.
+    public static Order admitted(
+            OrderId id,
+            CustomerId customer,
+            LineItem line,
+            WhenOutOfStock whenOutOfStock,
+            EventId event,
+            OrderTimes times,
+            Instant now) {
+        var waitUntil = now.plus(times.waitMax());
+        return pending(
+                new Placement(id, customer, whenOutOfStock, event, Checkout.NONE, now, waitUntil),
+                List.of(line),
+                times);
+    }
+
+    private static Order pending(Placement placement, List<LineItem> lines, OrderTimes times) {
+        var order =
+                new Order(
+                        placement, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, placement.at);
+        order.dueAt = placement.at.plus(times.outcomeTimeout());
+        return order;
+    }
+
+    // The saga's outcomes.
+
+    /// The customer does not see this, so the version stays.
+    void outcomeApplied(long outcomeVersion) {
+        sagaVersion = outcomeVersion;
+        changed = true;
+    }
+
+    /// The customer does not see this, so the version stays.
+    void setDueAt(@Nullable Instant next) {
+        dueAt = next;
+        changed = true;
+    }
+
+    void queue(int place, Instant askAgainAt, Instant now) {
+        position = place;
+        move(OrderStatus.RESERVED, askAgainAt, now);
+    }
+
+    /// The stock is reserved, which ends a wait in the queue.
+    void price(Bill priced, Instant now) {
+        position = null;
+        setBill(priced, now);
+    }
+
+    /// Part of the change that [#price] has begun.
+    void openForPayment(Instant deadline) {
+        status = OrderStatus.NOTPAYED;
+        paymentDueAt = deadline;
+        dueAt = deadline;
+    }
+
+    void requestCancellation(Cancellation wanted, Instant askAgainAt, Instant now) {
+        cancellation = wanted;
+        move(status, askAgainAt, now);
+    }
+
+    /// @param askAgainAt null if the saga has ended
+    void end(CancelReason why, @Nullable Instant askAgainAt, Instant now) {
+        reason = why;
+        position = null;
+        move(OrderStatus.endedBy(why), askAgainAt, now);
+    }
+
+    // The payment.
+
+    /// Other instances and pages are not told: the provider's answer follows within moments.
+    void startPaying(Instant now) {
+        require(OrderStatus.NOTPAYED);
+        status = OrderStatus.PAYING;
+        dueAt = null;
+        version++;
+        updatedAt = now;
+        changed = true;
+    }
+
+    void authorize(Instant askAgainAt, Instant now) {
+        require(OrderStatus.PAYING);
+        move(OrderStatus.PAYING, askAgainAt, now);
+    }
+
+    void reopenForPayment(Instant now) {
+        require(OrderStatus.PAYING);
+        move(OrderStatus.NOTPAYED, paymentDueAt, now);
+    }
+
+    void markPaid(boolean byTestPayment, Instant now) {
+        require(OrderStatus.PAYING);
+        hold = byTestPayment ? FulfilmentHold.TEST_PAYMENT : hold;
+        move(OrderStatus.PREPARING, null, now);
+    }
+
+    /// Also applies to a payment in progress, in case it fails.
+    void extend(Instant deadline, Instant now) {
+        paymentDueAt = deadline;
+        move(status, status == OrderStatus.NOTPAYED ? deadline : dueAt, now);
+    }
+
+    /// A test order stays on hold.
+    ///
+    /// @param why null if no dispute is open or lost
+    void setHold(@Nullable FulfilmentHold why, Instant now) {
+        hold = hold == FulfilmentHold.TEST_PAYMENT ? hold : why;
+        nextVersion(now);
+    }
+
+    void setBill(Bill next, Instant now) {
+        bill = next;
+        nextVersion(now);
+    }
+
+    // The way to the customer.
+
+    void choose(Fulfilment wanted, long deliveryCost, Instant now) {
+        fulfilment = wanted;
+        setBill(new Bill(bill.lines(), bill.subtotal(), bill.discount(), deliveryCost), now);
+    }
+
+    void ship(Shipment by, Instant now) {
+        shipment = by;
+        move(OrderStatus.SHIPPING, null, now);
+    }
+
+    void withdrawShipment(Instant now) {
+        shipment = null;
+        move(OrderStatus.PREPARING, null, now);
+    }
+
+    void deliver(Instant now) {
+        receivedAt = now;
+        move(OrderStatus.DELIVERED, null, now);
+    }
+
+    void makeReady(Pickup waiting, Instant now) {
+        pickup = waiting;
+        move(OrderStatus.READY, waiting.collectBy(), now);
+    }
+
+    /// The customer does not see this, so the version stays.
+    void setPickup(Pickup next) {
+        pickup = next;
+        changed = true;
+    }
+
+    void collect(Pickup ended, Instant now) {
+        pickup = ended;
+        receivedAt = now;
+        move(OrderStatus.COLLECTED, null, now);
+    }
+
+    private void move(OrderStatus to, @Nullable Instant due, Instant now) {
+        status = to;
+        dueAt = due;
+        nextVersion(now);
+    }
+
+    /// Waiting requests and open pages are notified of each version.
+    void nextVersion(Instant now) {
+        version++;
+        updatedAt = now;
+        changed = true;
+        visiblyChanged = true;
+    }
+
+    private void require(OrderStatus expected) {
+        if (status != expected) {
+            throw new IllegalStateException(id() + " is " + status + ", not " + expected);
+        }
+    }
+
+    boolean isChanged() {
+        return changed;
+    }
+
+    boolean isVisiblyChanged() {
+        return visiblyChanged;
+    }
+
+    /// When it was loaded.
+    public OrderStatus statusBefore() {
+        return statusBefore;
+    }
+
+    /// Whether the customer may be away: the order is placed when a wait in the queue of a sale
+    /// event is over, or when staff grant a wish.
+    boolean isPlacedLater() {
+        return isGrantedWish() || (eventId() != null && whenOutOfStock() == WhenOutOfStock.RESERVE);
+    }
+
+    /// Whether staff grant a wish with this order, and the saga is still deciding. Only such an
+    /// order has a price before.
+    public boolean isGrantedWish() {
+        return paymentDueAt == null
+                && cancellation == null
+                && lines().stream().anyMatch(line -> line.unitPrice() > 0);
+    }
+
+    public boolean awaitsPayment() {
+        return status == OrderStatus.NOTPAYED || status == OrderStatus.PAYING;
+    }
+
+    /// Whether it awaits a payment, and the deadline has passed.
+    boolean isOverdue(Instant now) {
+        return awaitsPayment() && !now.isBefore(Objects.requireNonNull(paymentDueAt));
+    }
+
+    /// What this caller asks for by cancelling the order.
+    ///
+    /// @param note the reason in the caller's words
+    public Cancellation cancellationBy(CustomerId caller, @Nullable String note) {
+        return new Cancellation(
+                customerId().equals(caller) ? CancelReason.CUSTOMER_REQUEST : CancelReason.OPERATOR,
+                note);
+    }
+
+    public int units() {
+        return lines().stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
+    }
+
+    /// Without those that were cancelled or refunded.
+    public List<LineItem> linesLeft() {
+        return lines().stream().filter(line -> line.quantity() > 0).toList();
+    }
+
+    public OrderId id() {
+        return placement.id;
+    }
+
+    public CustomerId customerId() {
+        return placement.customerId;
+    }
+
+    public WhenOutOfStock whenOutOfStock() {
+        return placement.whenOutOfStock;
+    }
+
+    public @Nullable EventId eventId() {
+        return placement.eventId;
+    }
+
+    public Checkout checkout() {
+        return placement.checkout;
+    }
+
+    public Instant placedAt() {
+        return placement.at;
+    }
+
+    public Instant waitUntil() {
+        return placement.waitUntil;
+    }
+
+    public Bill bill() {
+        return bill;
+    }
+
+    public List<LineItem> lines() {
+        return bill.lines();
+    }
+
+    public long total() {
+        return bill.total();
+    }
+
+    public OrderStatus status() {
+        return status;
+    }
+
+    public @Nullable CancelReason reason() {
+        return reason;
+    }
+
+    public @Nullable Integer position() {
+        return position;
+    }
+
+    public @Nullable Instant paymentDueAt() {
+        return paymentDueAt;
+    }
+
+    public @Nullable Cancellation cancellation() {
+        return cancellation;
+    }
+
+    public @Nullable Instant dueAt() {
+        return dueAt;
+    }
+
+    public long sagaVersion() {
+        return sagaVersion;
+    }
+
+    public long version() {
+        return version;
+    }
+
+    public Instant updatedAt() {
+        return updatedAt;
+    }
+
+    public @Nullable Fulfilment fulfilment() {
+        return fulfilment;
+    }
+
+    public @Nullable Shipment shipment() {
+        return shipment;
+    }
+
+    public @Nullable Pickup pickup() {
+        return pickup;
+    }
+
+    public @Nullable Instant receivedAt() {
+        return receivedAt;
+    }
+
+    public @Nullable FulfilmentHold hold() {
+        return hold;
+    }
+
+    /// What never changes.
+    ///
+    /// @param waitUntil when the order leaves the queue for stock at the latest
+    public record Placement(
+            OrderId id,
+            CustomerId customerId,
+            WhenOutOfStock whenOutOfStock,
+            @Nullable EventId eventId,
+            Checkout checkout,
+            Instant at,
+            Instant waitUntil) {}
+
+    /// @param termsVersion of the merchant's terms that the customer was shown
+    /// @param traceparent of the sampled trace in which the order was placed
+    public record Checkout(
+            @Nullable CouponCode couponCode,
+            @Nullable String termsVersion,
+            @Nullable String traceparent) {
+
+        public static final Checkout NONE = new Checkout(null, null, null);
+    }
+
+    /// @param position in the queue for stock, from 1
+    /// @param cancellation requested while the saga was deciding
+    /// @param dueAt when [LockedOrder#handleDue] is next; kept by an ended order until the saga has
+    ///   ended, too
+    /// @param sagaVersion of the last outcome applied
+    /// @param version grows with every change that the customer sees
+    public record Progress(
+            OrderStatus status,
+            @Nullable CancelReason reason,
+            @Nullable Integer position,
+            @Nullable Instant paymentDueAt,
+            @Nullable Cancellation cancellation,
+            @Nullable Instant dueAt,
+            long sagaVersion,
+            long version,
+            Instant updatedAt) {}
+
+    /// @param fulfilment absent if staff may hand the order over or ship it
+    /// @param pickup absent until it was ready in a store
+    /// @param receivedAt when it was delivered or collected
+    /// @param hold absent if nothing keeps it from being sent
+    public record Handover(
+            @Nullable Fulfilment fulfilment,
+            @Nullable Shipment shipment,
+            @Nullable Pickup pickup,
+            @Nullable Instant receivedAt,
+            @Nullable FulfilmentHold hold) {}
+
+    public record Cancellation(CancelReason reason, @Nullable String note) {}
+
+    public record Shipment(String carrier, String trackingNumber) {}
+}

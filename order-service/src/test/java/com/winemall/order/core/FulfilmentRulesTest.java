@@ -1,0 +1,166 @@
+package com.winemall.order.core;
+
+import static com.winemall.order.core.StoredOrder.CUSTOMER;
+import static com.winemall.order.core.StoredOrder.ID;
+import static com.winemall.order.core.StoredOrder.NOON;
+import static com.winemall.order.core.StoredOrder.PARCEL;
+import static com.winemall.order.core.StoredOrder.STORE;
+import static com.winemall.order.core.StoredOrder.TOTAL;
+import static com.winemall.order.core.StoredOrder.TO_ADDRESS;
+import static com.winemall.order.core.StoredOrder.anOrder;
+import static com.winemall.order.core.StoredOrder.completed;
+import static com.winemall.order.core.StoredOrder.dispute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.order.OrderEvent.OrderCollected;
+import com.winemall.contracts.order.OrderEvent.OrderReady;
+import com.winemall.contracts.order.OrderEvent.OrderShipped;
+import com.winemall.order.core.FulfilmentRules.Outcome;
+import com.winemall.order.core.PaymentProvider.Authorized;
+import com.winemall.order.core.PaymentProvider.Captured;
+import com.winemall.order.core.PaymentProvider.DisputeStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class FulfilmentRulesTest {
+
+    private static final Fulfilment IN_STORE = Fulfilment.pickup(STORE.id());
+    private static final String CODE = "012345";
+
+    @Test
+    void an_order_is_collected_with_its_code() {
+        var it = anOrder(IN_STORE).paid();
+        assertThat(does(it, rules -> rules.ready(new StoreId(ID.value()), CODE)))
+                .isInstanceOf(Outcome.UnknownStore.class);
+        assertThat(collect(it, CODE)).isInstanceOf(Outcome.WrongStatus.class);
+
+        assertThat(ready(it)).isInstanceOf(Outcome.Done.class);
+        assertThat(it.event(OrderReady.class).code()).isEqualTo(CODE);
+        assertThat(ready(it)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(collect(it, CODE)).isInstanceOf(Outcome.Done.class);
+
+        assertThat(it.batch.events()).containsExactly(new OrderCollected(ID, 7, CUSTOMER, NOON));
+        assertThat(it.order)
+                .extracting(Order::status, Order::dueAt, Order::receivedAt)
+                .containsExactly(OrderStatus.COLLECTED, null, NOON);
+        assertThat(it.order.pickup().collection().staffName()).isEqualTo("Lee");
+    }
+
+    @Test
+    void five_wrong_codes_pause_the_hand_over() {
+        var it = anOrder().paid();
+        ready(it);
+
+        for (int i = 0; i < 5; i++) {
+            assertThat(collect(it, "000000")).isEqualTo(new Outcome.WrongCode());
+        }
+
+        assertThat(it.batch.visiblyChangedOrders()).isEmpty();
+        assertThat(collect(it, CODE)).isEqualTo(new Outcome.TooManyWrongCodes(Pickup.PAUSE));
+        assertThat(collect(it.at(NOON.plus(Pickup.PAUSE)), CODE)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void an_order_takes_only_the_way_that_its_customer_has_chosen() {
+        assertThat(ready(anOrder(TO_ADDRESS).paid())).isInstanceOf(Outcome.NotForPickup.class);
+        assertThat(ship(anOrder(IN_STORE).paid(), PARCEL))
+                .isInstanceOf(Outcome.NotForDelivery.class);
+    }
+
+    @Test
+    void a_shipment_is_corrected_and_withdrawn_until_it_is_delivered() {
+        var it = anOrder().paid();
+        assertThat(does(it, FulfilmentRules::deliver)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
+        assertThat(it.event(OrderShipped.class).corrected()).isNull();
+        assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
+        it.assertUnchanged();
+        ship(it, new Order.Shipment("Vine Post", "2"));
+        assertThat(it.event(OrderShipped.class).corrected()).isTrue();
+
+        assertThat(does(it, FulfilmentRules::withdrawShipment)).isInstanceOf(Outcome.Done.class);
+        assertThat(it.order)
+                .extracting(Order::status, Order::shipment)
+                .containsExactly(OrderStatus.PREPARING, null);
+        ship(it, PARCEL);
+        assertThat(does(it, FulfilmentRules::deliver)).isInstanceOf(Outcome.Done.class);
+
+        assertThat(it.order)
+                .extracting(Order::status, Order::receivedAt)
+                .containsExactly(OrderStatus.DELIVERED, NOON);
+        assertThat(List.of(ship(it, PARCEL), does(it, FulfilmentRules::withdrawShipment)))
+                .hasOnlyElementsOfType(Outcome.WrongStatus.class);
+    }
+
+    @Test
+    void an_order_on_hold_is_not_sent_or_handed_over() {
+        var preparing = anOrder().paid().disputed(dispute(DisputeStatus.OPEN));
+        var waiting = anOrder().paid();
+        ready(waiting);
+        waiting.disputed(dispute(DisputeStatus.OPEN));
+
+        assertThat(List.of(ship(preparing, PARCEL), ready(preparing), collect(waiting, CODE)))
+                .containsOnly(new Outcome.OnHold(FulfilmentHold.DISPUTE));
+    }
+
+    @Test
+    void until_its_payment_begins_an_order_can_be_sent_or_collected_at_what_that_costs() {
+        var it = anOrder().accepted();
+
+        assertThat(choose(it, TO_ADDRESS)).isInstanceOf(Outcome.Done.class);
+        assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
+        choose(it, IN_STORE);
+        assertThat(it.order.total()).isEqualTo(TOTAL);
+        assertThat(choose(it.paying(), TO_ADDRESS)).isInstanceOf(Outcome.WrongStatus.class);
+    }
+
+    @Test
+    void without_its_delivery_an_order_has_to_cost_enough_to_be_charged() {
+        assertThat(choose(anOrder().after(completed(2, 79_901, 3_000)), IN_STORE))
+                .isInstanceOf(Outcome.TooCheap.class);
+        assertThat(choose(anOrder().after(completed(2, 79_900, 3_000)), IN_STORE))
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(choose(anOrder().after(completed(2, 80_000, 3_000)), TO_ADDRESS))
+                .isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void an_order_with_nothing_to_pay_gets_its_address_afterwards() {
+        var it =
+                anOrder()
+                        .after(completed(2, 80_000, 0))
+                        .answered(new Authorized(null))
+                        .committed()
+                        .answered(new Captured());
+        it.fulfilment = new FulfilmentSettings(false, true, Duration.ZERO, List.of(), 3_000, null);
+
+        assertThat(choose(it, TO_ADDRESS)).isInstanceOf(Outcome.Done.class);
+
+        assertThat(it.order)
+                .extracting(Order::fulfilment, Order::total)
+                .containsExactly(TO_ADDRESS, 0L);
+        assertThat(choose(it, TO_ADDRESS)).isInstanceOf(Outcome.WrongStatus.class);
+    }
+
+    private static Outcome choose(StoredOrder it, Fulfilment wanted) {
+        return does(it, rules -> rules.choose(wanted));
+    }
+
+    private static Outcome ready(StoredOrder it) {
+        return does(it, rules -> rules.ready(null, CODE));
+    }
+
+    private static Outcome collect(StoredOrder it, String code) {
+        return does(it, rules -> rules.collect(code, CUSTOMER, "Lee"));
+    }
+
+    private static Outcome ship(StoredOrder it, Order.Shipment shipment) {
+        return does(it, rules -> rules.ship(shipment));
+    }
+
+    private static Outcome does(StoredOrder it, Function<FulfilmentRules, Outcome> rule) {
+        return it.change(locked -> rule.apply(locked.fulfilment()));
+    }
+}
