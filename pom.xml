@@ -31,6 +31,7 @@
     <module>coupon-service</module>
     <module>order-orchestrator</module>
     <module>notification-service</module>
+    <module>simulation</module>
     <module>pages</module>
     <module>gateway</module>
     <module>deploy/all-in-one</module>
@@ -99,6 +100,8 @@
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
     <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
     <winemall.classes>classes</winemall.classes>

@@ -31,6 +31,24 @@ jobs:
           -Dit='KillIT,RollIT,RushKillIT,AllInOneKillIT' -Dmall.all=true
           -Dmall.rate=100 -Dmall.instances=${{ matrix.instances }}
 
+  # More seeds than each change gets, and bugs planted in the rules.
+  simulation-and-mutations:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: >-
+          mvn --batch-mode --no-transfer-progress -pl simulation -am test
+          -Dtest=PlaceOrderSimulation -Dwinemall.simulation.seeds=200000
+      - run: mvn --batch-mode --no-transfer-progress -pl simulation -am test-compile -Pmutations
+
   # All tests tagged "nightly" or "timing", some with programs that a merchant brings.
   nightly-tests:
     runs-on: ubuntu-24.04

@@ -68,7 +68,7 @@ public final class RedemptionBatch {
         wrongCodesLeft.putAll(left);
     }
 
-    CouponReply handle(CouponCommand command) {
+    public CouponReply handle(CouponCommand command) {
         return switch (command) {
             case CheckCoupon check -> check(check);
             case RedeemCoupon redeem -> redeem(redeem);

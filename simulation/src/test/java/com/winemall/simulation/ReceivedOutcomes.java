@@ -1,4 +1,4 @@
-package com.winemall.orchestrator.saga.simulation;
+package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Message;
@@ -6,6 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,9 +19,12 @@ final class ReceivedOutcomes {
     private final Map<OrderId, Set<Long>> paid = new HashMap<>();
     private final Map<OrderId, Set<Long>> refunded = new HashMap<>();
 
+    private final Set<OrderId> discounted = new HashSet<>();
+
     void hear(Message message) {
         switch (message) {
             case OrderCanceled it -> add(canceled, it.orderId(), it.reason());
+            case OrderCompleted it when it.discount() > 0 -> discounted.add(it.orderId());
             case OrderPaid it -> add(paid, it.orderId(), it.version());
             case OrderRefunded it -> add(refunded, it.orderId(), it.version());
             default -> {}
@@ -29,6 +33,10 @@ final class ReceivedOutcomes {
 
     Set<CancelReason> reasonsOf(OrderId order) {
         return canceled.getOrDefault(order, Set.of());
+    }
+
+    boolean hasDiscount(OrderId order) {
+        return discounted.contains(order);
     }
 
     int timesPaid(OrderId order) {

@@ -1,4 +1,4 @@
-package com.winemall.orchestrator.saga.simulation;
+package com.winemall.simulation;
 
 /// An invariant is broken.
 final class Violation extends RuntimeException {
@@ -7,5 +7,9 @@ final class Violation extends RuntimeException {
 
     Violation(String what) {
         super(what);
+    }
+
+    Violation(String what, Throwable cause) {
+        super(what, cause);
     }
 }

@@ -1,4 +1,4 @@
-package com.winemall.orchestrator.saga.simulation;
+package com.winemall.simulation;
 
 import com.winemall.contracts.Message;
 import java.util.ArrayList;

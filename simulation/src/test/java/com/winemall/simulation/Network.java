@@ -1,4 +1,4 @@
-package com.winemall.orchestrator.saga.simulation;
+package com.winemall.simulation;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,0 +1,132 @@
+package com.winemall.simulation;
+
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentProvider.Authorization;
+import com.winemall.order.core.PaymentProvider.Capture;
+import com.winemall.order.core.PaymentProvider.Found;
+import com.winemall.order.core.PaymentProvider.NotDone;
+import com.winemall.order.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.core.PaymentProvider.RefundRequest;
+import com.winemall.order.core.PaymentProvider.Release;
+import com.winemall.order.core.PaymentProvider.Unknown;
+import com.winemall.order.core.PaymentToken;
+import com.winemall.simulation.SimulatedProvider.Card;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Runs code that waits for the provider, in simulated time and without threads. A call that has no
+/// answer yet aborts the code; when the answer arrives, the code is run again and gets the recorded
+/// results of all earlier calls.
+final class BlockingCalls implements PaymentProvider {
+
+    private static final Duration SLOW = Duration.ofSeconds(3);
+
+    private final SimulatedProvider provider;
+    private final Consumer<BlockingCalls> code;
+    private final List<Object> results = new ArrayList<>();
+    private int next;
+
+    private BlockingCalls(SimulatedProvider provider, Consumer<BlockingCalls> code) {
+        this.provider = provider;
+        this.code = code;
+    }
+
+    /// @param code reads clock and tables through [#once], and has its effects after its last call
+    static void run(SimulatedProvider provider, Consumer<BlockingCalls> code) {
+        new BlockingCalls(provider, code).resume();
+    }
+
+    private void resume() {
+        next = 0;
+        try {
+            code.accept(this);
+        } catch (Waiting _) {
+            // The answer resumes it.
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    <T> T once(Supplier<T> read) {
+        if (next == results.size()) {
+            results.add(read.get());
+        }
+        return (T) results.get(next++);
+    }
+
+    private <T> T call(Class<T> type, Duration delay, Supplier<Object> request) {
+        if (next == results.size()) {
+            provider.ask(
+                    delay,
+                    request,
+                    answer -> {
+                        results.add(answer);
+                        resume();
+                    });
+            throw new Waiting();
+        }
+        var answer = results.get(next++);
+        // Only an authorisation tells "not done" from "unknown".
+        return type.cast(
+                type.isInstance(answer) ? answer : new Unknown(((NotDone) answer).reason()));
+    }
+
+    @Override
+    public Authorization authorize(Charge charge, PaymentToken token) {
+        var card = Card.valueOf(token.value());
+        return call(
+                Authorization.class,
+                card == Card.SLOW ? SLOW : Duration.ZERO,
+                () -> provider.authorize(charge, card));
+    }
+
+    @Override
+    public Capture capture(Charge charge) {
+        return call(Capture.class, Duration.ZERO, () -> provider.capture(charge));
+    }
+
+    @Override
+    public Release release(Charge charge) {
+        return call(Release.class, Duration.ZERO, () -> provider.release(charge));
+    }
+
+    @Override
+    public RefundAnswer refund(Charge charge, RefundRequest request) {
+        return call(RefundAnswer.class, Duration.ZERO, () -> provider.refund(charge, request));
+    }
+
+    @Override
+    public Found find(Charge charge) {
+        return call(Found.class, Duration.ZERO, () -> provider.find(charge));
+    }
+
+    @Override
+    public Begun begin(Charge charge, URI returnTo) {
+        throw new Violation("no step begins a payment session");
+    }
+
+    @Override
+    public LedgerPage ledger(Instant from, Instant until, String cursor) {
+        throw new Violation("no step reads the ledger");
+    }
+
+    @Override
+    public Notice read(Map<String, String> headers, byte[] body) {
+        throw new Violation("no step reads a webhook");
+    }
+
+    private static final class Waiting extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private Waiting() {
+            super(null, null, false, false);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package com.winemall.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/// Simulates thousands of shops. `-Dwinemall.simulation.seeds=100000` runs more of them,
+/// `-Dwinemall.simulation.first=…` others.
+class PlaceOrderSimulation {
+
+    /// With these, orders reach every one of the [#ENDINGS].
+    private static final long SEEDS_DEFAULT = 2_000;
+
+    private static final long SEEDS = Long.getLong("winemall.simulation.seeds", SEEDS_DEFAULT);
+    private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
+
+    private static final Set<String> ENDINGS =
+            Set.of(
+                    "PREPARING",
+                    "PREPARING from the queue",
+                    "PREPARING from the queue at the full price",
+                    "PREPARING of an event",
+                    "PREPARING for nothing",
+                    "SHIPPING",
+                    "COLLECTED",
+                    "DELIVERED",
+                    // A part of them.
+                    "PREPARING, refunded",
+                    "DELIVERED, refunded",
+                    "STOCK_OUT",
+                    "STOCK_OUT of an event",
+                    "COUPON_REJECTED",
+                    "WAIT_EXPIRED",
+                    "PAYMENT_TIMEOUT",
+                    // Authorised after the deadline.
+                    "PAYMENT_TIMEOUT, voided",
+                    // Charged after the order had ended.
+                    "PAYMENT_TIMEOUT, refunded",
+                    "CUSTOMER_REQUEST",
+                    "CUSTOMER_REQUEST, refunded",
+                    // The hold expired during the payment.
+                    "STOCK_LOST, voided",
+                    // The same with a provider that charges at once.
+                    "STOCK_LOST, refunded",
+                    // Before the payment, and after a failed capture.
+                    "OVERDUE",
+                    "OVERDUE, voided",
+                    // Not collected.
+                    "OVERDUE, refunded",
+                    "OPERATOR",
+                    // During COMMIT_STOCK.
+                    "OPERATOR, voided");
+
+    @Test
+    void no_order_is_half_done() {
+        var endings =
+                LongStream.range(FIRST, FIRST + SEEDS)
+                        .parallel()
+                        .mapToObj(PlaceOrderSimulation::live)
+                        .flatMap(Set::stream)
+                        .collect(Collectors.toSet());
+
+        // An end that never occurs is not tested.
+        if (SEEDS >= SEEDS_DEFAULT) {
+            assertThat(endings).containsAll(ENDINGS);
+        }
+    }
+
+    /// @return how the orders ended
+    private static Set<String> live(long seed) {
+        var world = new World(seed, false);
+        try {
+            world.live();
+        } catch (RuntimeException e) {
+            throw new Violation("seed " + seed + ": " + e + "\n" + trace(seed), e);
+        }
+        return world.endings();
+    }
+
+    private static String trace(long seed) {
+        var world = new World(seed, true);
+        assertThatException().as("seed %d fails again", seed).isThrownBy(world::live);
+        return String.join("\n", world.trace());
+    }
+}

@@ -1,0 +1,325 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.outcome.OrderOutcome;
+import com.winemall.contracts.reply.ExtensionReply;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.LockedOrder;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderBatch;
+import com.winemall.order.core.OrderSettings;
+import com.winemall.order.core.Payment;
+import com.winemall.order.core.PaymentExtension;
+import com.winemall.order.core.PaymentProvider.Answer;
+import com.winemall.order.core.PaymentProvider.Intent;
+import com.winemall.order.core.PaymentSteps;
+import com.winemall.order.core.PaymentToken;
+import com.winemall.order.core.Reduction;
+import com.winemall.order.core.ReductionId;
+import com.winemall.order.core.Refund;
+import com.winemall.order.core.RefundSteps;
+import com.winemall.simulation.SimulatedProvider.Card;
+import com.winemall.simulation.SimulatedService.Following;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/// The tables, timers and leases of order-service, around the real [OrderBatch], [PaymentSteps] and
+/// [RefundSteps].
+final class SimulatedOrders implements SimulatedService {
+
+    private final Network network;
+    private final Duration skew;
+    private final OrderSettings settings;
+    private final SimulatedProvider provider;
+    private final Consumer<Order> observer;
+    private final Map<OrderId, Order> orders = new LinkedHashMap<>();
+    private final Map<OrderId, Payment> payments = new LinkedHashMap<>();
+    private final Map<OrderId, PaymentExtension> extensions = new LinkedHashMap<>();
+    private final Map<ReductionId, Reduction> reductions = new LinkedHashMap<>();
+    private final Map<UUID, Refund> refunds = new LinkedHashMap<>();
+
+    /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
+    private final Map<Object, Instant> leases = new HashMap<>();
+
+    private SimulatedService orchestrator;
+    private SimulatedService stock;
+    private int ids;
+
+    /// @param observer sees each order whose status has changed
+    SimulatedOrders(
+            Network network,
+            Duration skew,
+            OrderSettings settings,
+            SimulatedProvider provider,
+            Consumer<Order> observer) {
+        this.network = network;
+        this.skew = skew;
+        this.settings = settings;
+        this.provider = provider;
+        this.observer = observer;
+    }
+
+    void tells(SimulatedService saga, SimulatedService productService) {
+        orchestrator = saga;
+        stock = productService;
+    }
+
+    @Override
+    public String name() {
+        return "order-service";
+    }
+
+    Following place(Order order) {
+        return transaction(List.of(), batch -> batch.place(order));
+    }
+
+    Following change(OrderId id, Consumer<LockedOrder> rule) {
+        return transaction(List.of(orders.get(id)), batch -> rule.accept(batch.get(id)));
+    }
+
+    @Override
+    public Following handle(Message message) {
+        return switch (message) {
+            case OrderOutcome outcome -> change(outcome.orderId(), it -> it.apply(outcome));
+            case ExtensionReply reply ->
+                    change(reply.orderId(), it -> it.extension().answered(reply));
+            default -> throw new Violation("order-service got " + message);
+        };
+    }
+
+    Following pay(OrderId id, Card card) {
+        List<Payment> started = new ArrayList<>();
+        return change(
+                        id,
+                        it ->
+                                it.payment()
+                                        .start(new PaymentToken(card.name()))
+                                        .ifPresent(started::add))
+                .calling(() -> started.forEach(payment -> call(payment, PaymentSteps::pay)));
+    }
+
+    /// A webhook, which the provider sends until it is answered as settled.
+    void report(OrderId id, Runnable settled) {
+        var charge = new Charge(id, orders.get(id).total(), 1, null);
+        BlockingCalls.run(
+                provider,
+                calls -> {
+                    var isSettled = new AtomicBoolean();
+                    if (calls.find(charge) instanceof Intent intent) {
+                        network.act(() ->
+                                change(id, it -> isSettled.set(it.payment().reported(intent))));
+                    }
+                    if (isSettled.get()) {
+                        settled.run();
+                    } else {
+                        network.after(Duration.ofSeconds(10), () -> report(id, settled));
+                    }
+                });
+    }
+
+    Following tick() {
+        var now = now();
+        List<Order> due = new ArrayList<>();
+        for (var order : orders.values()) {
+            if (isDue(order.dueAt(), now)) {
+                due.add(order);
+            }
+        }
+        return due.isEmpty()
+                ? Following.nothing()
+                : transaction(due, batch -> batch.all().forEach(LockedOrder::handleDue));
+    }
+
+    Following tickReductions() {
+        var now = now();
+        for (var reduction : reductions.values()) {
+            if (isDue(reduction.dueAt(), now)) {
+                return change(reduction.orderId(), it -> it.reductions().handleDue());
+            }
+        }
+        return Following.nothing();
+    }
+
+    Following tickCalls() {
+        var now = now();
+        var following = Following.nothing();
+        for (var payment : payments.values()) {
+            if (isDue(leases.getOrDefault(payment.orderId(), payment.dueAt()), now)) {
+                leases.put(payment.orderId(), now.plus(Payment.LEASE));
+                following.calling(() -> call(payment, PaymentSteps::next));
+            }
+        }
+        for (var refund : refunds.values()) {
+            if (isDue(leases.getOrDefault(refund.id(), refund.dueAt()), now)) {
+                leases.put(refund.id(), now.plus(Refund.LEASE));
+                following.calling(() -> call(refund));
+            }
+        }
+        return following;
+    }
+
+    private static boolean isDue(Instant dueAt, Instant now) {
+        return dueAt != null && !dueAt.isAfter(now);
+    }
+
+    /// order-service may crash between the calls and the transaction that stores their answer.
+    private void call(Payment payment, BiFunction<PaymentSteps, Payment, Answer> step) {
+        BlockingCalls.run(
+                provider,
+                calls -> {
+                    var steps =
+                            new PaymentSteps(
+                                    calls,
+                                    attempts(calls),
+                                    settings.mode(),
+                                    () -> calls.once(this::now));
+                    var answer = step.apply(steps, payment);
+                    network.act(() ->
+                            change(payment.orderId(), it -> it.payment().settle(payment, answer)));
+                });
+    }
+
+    private PaymentSteps.Attempts attempts(BlockingCalls calls) {
+        return new PaymentSteps.Attempts() {
+            @Override
+            public Optional<Payment> find(OrderId order) {
+                return calls.once(() -> Optional.of(payments.get(order)));
+            }
+
+            @Override
+            public boolean rememberReference(Charge charge) {
+                throw new Violation("this provider has no ids of its own");
+            }
+        };
+    }
+
+    private void call(Refund refund) {
+        var payment = payments.get(refund.orderId());
+        BlockingCalls.run(
+                provider,
+                calls -> {
+                    var answer =
+                            new RefundSteps(calls, settings.mode(), (_, reported) -> reported)
+                                    .next(refund, payment);
+                    network.act(() ->
+                            change(refund.orderId(), it -> it.refunds().answered(refund, answer)));
+                });
+    }
+
+    /// As `OrderBatches`.
+    private Following transaction(List<Order> locked, Consumer<OrderBatch> rules) {
+        var sources =
+                new OrderBatch.Sources(
+                        _ -> payments.values(),
+                        _ -> extensions.values(),
+                        _ -> reductions.values(),
+                        _ -> refunds.values(),
+                        _ -> List.of());
+        var batch =
+                new OrderBatch(
+                        now(),
+                        settings,
+                        () -> new UUID(3, ++ids),
+                        locked.stream().map(SimulatedOrders::reloaded).toList(),
+                        sources);
+        rules.accept(batch);
+        batch.placedOrders().forEach(this::store);
+        batch.changedOrders().forEach(this::store);
+        for (var payment : batch.changedPayments()) {
+            payments.put(payment.orderId(), payment);
+            leases.remove(payment.orderId());
+        }
+        for (var refund : batch.changedRefunds()) {
+            refunds.put(refund.id(), refund);
+            leases.remove(refund.id());
+        }
+        batch.changedExtensions().forEach(it -> extensions.put(it.orderId(), it));
+        batch.changedReductions().forEach(it -> reductions.put(it.id(), it));
+
+        var following = Following.nothing();
+        batch.events().forEach(event -> following.throughOutbox(orchestrator, event));
+        batch.commands().forEach(command -> following.throughOutbox(stock, command));
+        batch.paymentCalls().forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
+        batch.refundCalls().forEach(refund -> following.calling(() -> call(refund)));
+        return following;
+    }
+
+    private void store(Order order) {
+        orders.put(order.id(), order);
+        if (order.status() != order.statusBefore()) {
+            network.tell("order", order.id(), order.statusBefore(), "→", order.status());
+            observer.accept(order);
+        }
+    }
+
+    private static Order reloaded(Order it) {
+        return new Order(
+                new Order.Placement(
+                        it.id(),
+                        it.customerId(),
+                        it.whenOutOfStock(),
+                        it.eventId(),
+                        it.checkout(),
+                        it.placedAt(),
+                        it.waitUntil()),
+                it.bill(),
+                new Order.Progress(
+                        it.status(),
+                        it.reason(),
+                        it.position(),
+                        it.paymentDueAt(),
+                        it.cancellation(),
+                        it.dueAt(),
+                        it.sagaVersion(),
+                        it.version(),
+                        it.updatedAt()),
+                new Order.Handover(
+                        it.fulfilment(), it.shipment(), it.pickup(), it.receivedAt(), it.hold()));
+    }
+
+    /// Whether no timer has anything left to do.
+    boolean isSettled() {
+        return orders.values().stream().allMatch(it -> it.dueAt() == null && !it.awaitsPayment())
+                && payments.values().stream().allMatch(it -> it.dueAt() == null)
+                && reductions.values().stream().allMatch(it -> it.dueAt() == null)
+                && refunds.values().stream().allMatch(it -> it.state().isPaid());
+    }
+
+    Collection<Order> all() {
+        return orders.values();
+    }
+
+    Order get(OrderId id) {
+        return orders.get(id);
+    }
+
+    /// Null if there is none.
+    Payment paymentOf(OrderId id) {
+        return payments.get(id);
+    }
+
+    long refundsOf(OrderId id) {
+        return refunds.values().stream().filter(it -> it.orderId().equals(id)).count();
+    }
+
+    /// Converts a time of order-service's clock.
+    Instant moment(Instant mine) {
+        return mine.minus(skew);
+    }
+
+    Instant now() {
+        return network.now().plus(skew);
+    }
+}

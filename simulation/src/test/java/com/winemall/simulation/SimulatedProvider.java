@@ -1,0 +1,263 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Charge;
+import com.winemall.order.core.PaymentMode;
+import com.winemall.order.core.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.core.PaymentProvider.Authorization;
+import com.winemall.order.core.PaymentProvider.Authorized;
+import com.winemall.order.core.PaymentProvider.Capture;
+import com.winemall.order.core.PaymentProvider.CaptureRefused;
+import com.winemall.order.core.PaymentProvider.Captured;
+import com.winemall.order.core.PaymentProvider.Charged;
+import com.winemall.order.core.PaymentProvider.Declined;
+import com.winemall.order.core.PaymentProvider.Found;
+import com.winemall.order.core.PaymentProvider.Intent;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentProvider.NotDone;
+import com.winemall.order.core.PaymentProvider.NotKnown;
+import com.winemall.order.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.core.PaymentProvider.RefundPending;
+import com.winemall.order.core.PaymentProvider.RefundRefused;
+import com.winemall.order.core.PaymentProvider.RefundRequest;
+import com.winemall.order.core.PaymentProvider.Refunded;
+import com.winemall.order.core.PaymentProvider.Release;
+import com.winemall.order.core.PaymentProvider.Released;
+import com.winemall.order.core.PaymentProvider.Unknown;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The payment provider, with one intent for each order. Requests and responses may be lost or
+/// late, and it may be slow or down. It repeats its response to the same key; a refund with another
+/// name moves the money again.
+final class SimulatedProvider {
+
+    static final PaymentMode WON = new PaymentMode("KRW", false);
+
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
+    private static final Unknown TIMEOUT = new Unknown("timeout");
+    private static final NotDone UNAVAILABLE = new NotDone("unavailable");
+
+    private final Network network;
+    private final boolean chargesAtOnce;
+    private final Consumer<OrderId> beforeCapture;
+    private final Map<OrderId, Account> accounts = new HashMap<>();
+    private final Map<String, Authorization> authorizations = new HashMap<>();
+    private final Map<String, RefundAnswer> refusals = new HashMap<>();
+    private Instant dies = Instant.MAX;
+    private Instant isBack = Instant.MAX;
+    private boolean silent;
+
+    /// @param chargesAtOnce whether an authorisation takes the money
+    /// @param beforeCapture checks whether the capture is allowed
+    SimulatedProvider(Network network, boolean chargesAtOnce, Consumer<OrderId> beforeCapture) {
+        this.network = network;
+        this.chargesAtOnce = chargesAtOnce;
+        this.beforeCapture = beforeCapture;
+    }
+
+    void isDown(Instant from, Duration length) {
+        dies = from;
+        isBack = from.plus(length);
+    }
+
+    /// Requests time out instead of being refused.
+    void isSilent(Instant from, Duration length) {
+        isDown(from, length);
+        silent = true;
+    }
+
+    /// The caller gets one answer: that of the request, [NotDone] or [Unknown].
+    ///
+    /// @param delay that the provider adds
+    void ask(Duration delay, Supplier<Object> request, Consumer<Object> heard) {
+        if (network.happens(8)) {
+            network.after(network.some(20), () -> heard.accept(UNAVAILABLE));
+            return;
+        }
+        var isOver = new AtomicBoolean();
+        Consumer<Object> first =
+                answer -> {
+                    if (!isOver.getAndSet(true)) {
+                        heard.accept(answer);
+                    }
+                };
+        network.after(TIME_LIMIT, () -> first.accept(TIMEOUT));
+        if (network.happens(6)) {
+            network.tell("LOST on its way to the provider");
+            return;
+        }
+        var way =
+                network.happens(12)
+                        ? network.some(90_000)
+                        : network.some(network.isTroubled() ? 300 : 30);
+        network.after(
+                way.plus(delay),
+                () -> {
+                    var answer = serve(request);
+                    network.tell("provider answers", answer);
+                    if (!network.happens(8)) {
+                        network.after(network.some(30), () -> first.accept(answer));
+                    }
+                });
+    }
+
+    private Object serve(Supplier<Object> request) {
+        if (!network.now().isBefore(dies) && network.now().isBefore(isBack)) {
+            return silent ? TIMEOUT : UNAVAILABLE;
+        }
+        // Failed without an effect, but the caller cannot know.
+        return network.happens(4) ? TIMEOUT : request.get();
+    }
+
+    Authorization authorize(Charge charge, Card card) {
+        if (card == Card.UNAVAILABLE) {
+            return UNAVAILABLE;
+        }
+        var key = charge.key("authorization");
+        boolean isLost = card == Card.LOST_REPLY && !authorizations.containsKey(key);
+        var answer = authorizations.computeIfAbsent(key, _ -> authorizeOnce(charge, card));
+        return isLost ? TIMEOUT : answer;
+    }
+
+    private Authorization authorizeOnce(Charge charge, Card card) {
+        var account = accountOf(charge.orderId());
+        account.attempt = charge.attempt();
+        if (account.money == Money.AUTHORIZED) {
+            return new Authorized(null);
+        }
+        if (account.money != Money.NONE || card == Card.DECLINED) {
+            return new Declined("declined");
+        }
+        if (chargesAtOnce) {
+            account.capture(charge.amount());
+            return new Charged(null);
+        }
+        account.money = Money.AUTHORIZED;
+        account.amount = charge.amount();
+        if (network.happens(4)) {
+            // The issuer drops the authorisation.
+            network.after(
+                    network.some(20_000),
+                    () -> {
+                        if (account.money == Money.AUTHORIZED) {
+                            account.release();
+                        }
+                    });
+        }
+        return new Authorized(null);
+    }
+
+    /// May take less than was authorised: the order was reduced after an attempt that we gave up.
+    Capture capture(Charge charge) {
+        var account = accountOf(charge.orderId());
+        if (account.money == Money.AUTHORIZED) {
+            beforeCapture.accept(charge.orderId());
+            account.capture(charge.amount());
+        }
+        return account.captured > 0 ? new Captured() : new CaptureRefused("nothing is authorised");
+    }
+
+    Release release(Charge charge) {
+        var account = accountOf(charge.orderId());
+        if (account.captured > 0) {
+            return new AlreadyCaptured();
+        }
+        account.release();
+        return new Released();
+    }
+
+    RefundAnswer refund(Charge charge, RefundRequest request) {
+        var account = accountOf(charge.orderId());
+        var name = request.name();
+        var before = account.refunds.getOrDefault(name, refusals.get(charge.key(name)));
+        if (before != null) {
+            return before;
+        }
+        if (account.refunded + request.amount() > account.captured) {
+            throw new Violation("order " + charge.orderId() + " is refunded more than it has paid");
+        }
+        if (refusals.isEmpty() && network.happens(10)) {
+            return refusals.computeIfAbsent(
+                    charge.key(name), _ -> new RefundRefused("balance too low"));
+        }
+        account.refunded += request.amount();
+        account.money = account.refunded == account.captured ? Money.RETURNED : Money.CAPTURED;
+        account.refunds.put(name, network.happens(20) ? new RefundPending() : new Refunded());
+        network.after(network.some(30_000), () -> account.refunds.put(name, new Refunded()));
+        return account.refunds.get(name);
+    }
+
+    Found find(Charge charge) {
+        var it = accounts.get(charge.orderId());
+        return it == null
+                ? new NotKnown()
+                : new Intent(
+                        it.money,
+                        it.attempt,
+                        null,
+                        it.amount,
+                        it.refunded,
+                        WON,
+                        Map.copyOf(it.refunds),
+                        List.of());
+    }
+
+    /// The provider's window takes money without waiting for our confirmation.
+    ///
+    /// @return false if this provider has no such window, or the order was charged before
+    boolean chargeUnasked(OrderId order, long amount) {
+        if (!chargesAtOnce || accountOf(order).captured > 0) {
+            return false;
+        }
+        accountOf(order).capture(amount);
+        return true;
+    }
+
+    Account accountOf(OrderId order) {
+        return accounts.computeIfAbsent(order, _ -> new Account());
+    }
+
+    /// What a card makes the provider do.
+    enum Card {
+        OK,
+        DECLINED,
+        SLOW,
+        UNAVAILABLE,
+        LOST_REPLY
+    }
+
+    /// The money of one order, in won.
+    static final class Account {
+
+        Money money = Money.NONE;
+        long captured;
+        long refunded;
+        boolean wasVoided;
+        private final Map<String, RefundAnswer> refunds = new HashMap<>();
+        private long amount;
+        private int attempt;
+
+        private void capture(long taken) {
+            money = Money.CAPTURED;
+            amount = taken;
+            captured += taken;
+        }
+
+        private void release() {
+            wasVoided |= money == Money.AUTHORIZED;
+            money = Money.RETURNED;
+        }
+
+        @Override
+        public String toString() {
+            return money + ", captured " + captured + ", refunded " + refunded;
+        }
+    }
+}

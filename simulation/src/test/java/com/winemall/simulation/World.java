@@ -1,0 +1,511 @@
+package com.winemall.simulation;
+
+import static com.winemall.simulation.SimulatedStock.EVENT;
+import static com.winemall.simulation.SimulatedStock.PRICE;
+import static com.winemall.simulation.SimulatedStock.WINE;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.orchestrator.saga.ChargeSettings;
+import com.winemall.orchestrator.saga.Decider;
+import com.winemall.orchestrator.saga.Saga;
+import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
+import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.orchestrator.saga.SagaTimes;
+import com.winemall.order.core.Cancelled;
+import com.winemall.order.core.Fulfilment;
+import com.winemall.order.core.FulfilmentSettings;
+import com.winemall.order.core.LineItem;
+import com.winemall.order.core.LockedOrder;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderSettings;
+import com.winemall.order.core.OrderStatus;
+import com.winemall.order.core.OrderTimes;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentSettings;
+import com.winemall.order.core.PaymentStatus;
+import com.winemall.order.core.ReduceOrder;
+import com.winemall.order.core.Store;
+import com.winemall.order.core.StoreId;
+import com.winemall.product.stock.Hold.State;
+import com.winemall.simulation.SimulatedProvider.Card;
+import com.winemall.simulation.SimulatedService.Following;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// One simulated shop with one seed. A few customers want the same few bottles and share a coupon.
+/// For three minutes there are all kinds of failures. In the end, every order must be consistent.
+final class World {
+
+    private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Duration TROUBLE = Duration.ofMinutes(3);
+    private static final Duration LIFE = Duration.ofMinutes(25);
+    private static final Duration SILENCE = Duration.ofHours(1);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration PAYMENT_WINDOW = Duration.ofSeconds(60);
+    private static final Duration WAIT_MAX = Duration.ofMinutes(6);
+
+    private static final SagaTimes TIMES =
+            new SagaTimes(
+                    Duration.ofSeconds(30),
+                    Duration.ofSeconds(8),
+                    Duration.ofSeconds(2),
+                    Duration.ofSeconds(10),
+                    Duration.ofSeconds(60));
+
+    private static final OrderTimes ORDER_TIMES =
+            new OrderTimes(
+                    PAYMENT_WINDOW,
+                    PAYMENT_WINDOW.multipliedBy(2),
+                    WAIT_MAX,
+                    Duration.ofSeconds(30),
+                    Duration.ofSeconds(60),
+                    Duration.ZERO);
+    private static final List<Card> CARDS =
+            List.of(
+                    Card.OK,
+                    Card.OK,
+                    Card.OK,
+                    Card.OK,
+                    Card.DECLINED,
+                    Card.SLOW,
+                    Card.UNAVAILABLE,
+                    Card.LOST_REPLY);
+    private static final long CHARGE_MIN = 100;
+    private static final long DELIVERY_COST = 3_000;
+    private static final long DELIVERY_FREE_FROM = 3 * PRICE;
+    private static final LocalizedText SEOUL = new LocalizedText("서울", "Seoul");
+    private static final Store STORE =
+            new Store(new StoreId(new UUID(0, 3)), SEOUL, SEOUL, SEOUL, "104-81-00000");
+    private static final Fulfilment TO_ADDRESS =
+            Fulfilment.delivery(new Fulfilment.Address("Kim", "010", "04524", "Seoul", null, "KR"));
+    private static final Order.Cancellation BY_CUSTOMER =
+            new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
+    private static final String PICKUP_CODE = "012345";
+    private static final OrderSettings SETTINGS =
+            new OrderSettings(
+                    ORDER_TIMES,
+                    new FulfilmentSettings(
+                            true,
+                            true,
+                            Duration.ofSeconds(60),
+                            List.of(STORE),
+                            DELIVERY_COST,
+                            DELIVERY_FREE_FROM),
+                    new PaymentSettings(
+                            Duration.ZERO,
+                            Duration.ofMillis(500),
+                            Duration.ofSeconds(5),
+                            CHARGE_MIN,
+                            Duration.ofSeconds(10)),
+                    SimulatedProvider.WON);
+
+    private final Random random;
+    private final ReceivedOutcomes told = new ReceivedOutcomes();
+    private final Network network;
+    private final SimulatedStock stock;
+    private final SimulatedCoupons coupons;
+    private final SimulatedProvider provider;
+    private final SimulatedOrders orders;
+    private final SimulatedOrchestrator orchestrator;
+    private final long couponValue;
+    private final Map<OrderId, Integer> orderedUnits = new HashMap<>();
+
+    /// Their customers were told that they are cancelled.
+    private final Set<OrderId> cancelled = new HashSet<>();
+
+    /// Planned actions of people, and webhooks that are not settled.
+    private int plans;
+
+    World(long seed, boolean traced) {
+        this.random = new Random(seed);
+        this.network = new Network(random, START, TROUBLE, traced, told::hear);
+        int units = 1 + random.nextInt(6);
+        this.stock = new SimulatedStock(network, skew(), units, random.nextInt(units + 1) / 2);
+        this.couponValue = random.nextInt(5) == 0 ? 3 * PRICE : 1_000;
+        this.coupons =
+                new SimulatedCoupons(
+                        network,
+                        couponValue,
+                        START.plus(
+                                random.nextInt(3) == 0
+                                        ? network.some(200_000)
+                                        : Duration.ofDays(1)));
+        this.provider = new SimulatedProvider(network, random.nextInt(3) == 0, this::mayBeCharged);
+        this.orders = new SimulatedOrders(network, skew(), SETTINGS, provider, this::statusChanged);
+        this.orchestrator =
+                new SimulatedOrchestrator(
+                        network,
+                        skew(),
+                        new Decider(TIMES, new ChargeSettings(CHARGE_MIN)),
+                        stock,
+                        coupons,
+                        orders);
+        stock.answersTo(orchestrator, orders);
+        coupons.answersTo(orchestrator);
+        orders.tells(orchestrator, stock);
+    }
+
+    /// @throws Violation if an invariant is broken
+    void live() {
+        int customers = 2 + random.nextInt(6);
+        for (int i = 0; i < customers; i++) {
+            plan(START.plus(network.some(120_000)), this::aCustomerComes);
+        }
+        if (random.nextInt(4) == 0) {
+            // Often longer than a hold.
+            network.brokerIsDown(START.plus(network.some(120_000)), network.some(200_000));
+        }
+        if (random.nextInt(4) == 0) {
+            provider.isDown(START.plus(network.some(120_000)), network.some(90_000));
+        }
+        var life = LIFE;
+        if (random.nextInt(50) == 0) {
+            provider.isSilent(START.plus(network.some(120_000)), SILENCE);
+            life = life.plus(SILENCE);
+        }
+        plan(START.plus(network.some(200_000)), () -> stock.endEvent().send(network, false));
+        tick();
+        network.runUntil(START.plus(life));
+        makesSense();
+    }
+
+    /// How the orders ended.
+    Set<String> endings() {
+        return orders.all().stream().map(this::ending).collect(Collectors.toSet());
+    }
+
+    private String ending(Order order) {
+        var account = provider.accountOf(order.id());
+        boolean isKept = !order.status().isEnded();
+        return (isKept ? order.status() : order.reason())
+                + (isKept && stock.holdOf(order.id()).fromLine() ? " from the queue" : "")
+                + (isKept && lostItsCoupon(order) ? " at the full price" : "")
+                + (isKept && account.captured == 0 ? " for nothing" : "")
+                + (order.eventId() == null ? "" : " of an event")
+                + (account.wasVoided ? ", voided" : "")
+                + (account.refunded > 0 ? ", refunded" : "");
+    }
+
+    /// Others used it while the order waited.
+    private boolean lostItsCoupon(Order order) {
+        return order.checkout().couponCode() != null
+                && !told.hasDiscount(order.id())
+                && stock.holdOf(order.id()).fromLine();
+    }
+
+    List<String> trace() {
+        return network.trace();
+    }
+
+    private void tick() {
+        List.<Supplier<Following>>of(
+                        orchestrator::tick,
+                        orders::tick,
+                        orders::tickReductions,
+                        orders::tickCalls,
+                        stock::tick)
+                .forEach(network::act);
+        if (random.nextInt(120) == 0) {
+            stock.receive(1).send(network, false);
+        }
+        if (network.isTroubled() || !isQuiet()) {
+            network.after(TICK, this::tick);
+        }
+    }
+
+    /// Timers can stop.
+    private boolean isQuiet() {
+        return plans == 0
+                && orders.isSettled()
+                && orchestrator.sagas().stream().allMatch(Saga::isEnded);
+    }
+
+    // People.
+
+    private Order anOrder(OrderId id, LineItem line) {
+        boolean hasCoupon = random.nextInt(3) == 0;
+        var customer = hasCoupon ? SimulatedCoupons.OWNER : new CustomerId(id.value());
+        if (random.nextInt(4) == 0) {
+            return Order.admitted(
+                    id, customer, line, WhenOutOfStock.CANCEL, EVENT, ORDER_TIMES, orders.now());
+        }
+        return Order.placed(
+                id,
+                customer,
+                List.of(line),
+                random.nextInt(3) == 0 ? WhenOutOfStock.RESERVE : WhenOutOfStock.CANCEL,
+                hasCoupon
+                        ? new Order.Checkout(SimulatedCoupons.CODE.readable(), null, null)
+                        : Order.Checkout.NONE,
+                random.nextInt(3) == 0 ? null : TO_ADDRESS,
+                ORDER_TIMES,
+                orders.now());
+    }
+
+    private void aCustomerComes() {
+        var id = new OrderId(new UUID(1, orderedUnits.size()));
+        var line = LineItem.ordered(WINE, 1 + random.nextInt(3), null);
+        orderedUnits.put(id, line.quantity());
+        orders.place(anOrder(id, line)).send(network, false);
+
+        var oneBottle = List.of(new OrderLine(WINE, 1));
+        // Many cancellations coincide with a decision of the saga.
+        perhaps(10, 3, () -> cancel(id));
+        perhaps(15, 100, () -> cancel(id));
+        perhaps(10, 200, () -> cancel(id));
+        perhaps(20, 200, id, it -> it.reductions().cancel(oneBottle, BY_CUSTOMER));
+        perhaps(
+                15,
+                300,
+                id,
+                it -> it.reductions().refund(new ReduceOrder(oneBottle, null, "cork", true)));
+        perhaps(
+                10,
+                300,
+                id,
+                it -> it.reductions().refund(new ReduceOrder(oneBottle, null, "broken", false)));
+        perhaps(20, 70, id, it -> it.extension().request());
+        perhaps(25, 200, id, it -> it.fulfilment().ship(new Order.Shipment("Vine Post", "1")));
+        perhaps(40, 300, id, it -> it.fulfilment().deliver());
+        perhaps(40, 200, id, it -> it.fulfilment().ready(null, PICKUP_CODE));
+        perhaps(
+                60,
+                250,
+                id,
+                it -> it.fulfilment().collect(PICKUP_CODE, SimulatedCoupons.OWNER, "Lee"));
+        perhaps(8, 20, () -> orchestrator.operate(id, OperatorAction.RETRY));
+        perhaps(8, 20, () -> orchestrator.operate(id, OperatorAction.CANCEL));
+        perhaps(8, 150, () -> orchestrator.operate(id, OperatorAction.CANCEL));
+        if (random.nextInt(100) < 8) {
+            perhaps(100, 20, () -> orchestrator.operate(id, OperatorAction.PAUSE));
+            plan(
+                    network.now().plusSeconds(20 + random.nextInt(60)),
+                    () -> orchestrator.operate(id, OperatorAction.RESUME).send(network, false));
+        }
+    }
+
+    private Following cancel(OrderId id) {
+        return orders.change(
+                id,
+                it -> {
+                    if (it.cancel(BY_CUSTOMER) instanceof Cancelled.Done) {
+                        cancelled.add(id);
+                    }
+                });
+    }
+
+    private void statusChanged(Order order) {
+        var id = order.id();
+        require(!order.statusBefore().isEnded(), id, "had ended and is " + order.status());
+        if (order.status() == OrderStatus.NOTPAYED) {
+            canBePaid(order);
+        } else if (order.statusBefore() == OrderStatus.NOTPAYED && order.awaitsPayment()) {
+            require(orders.now().isBefore(order.paymentDueAt()), id, "was paid after its deadline");
+        } else if (order.status() == OrderStatus.TIMEOUT && random.nextInt(3) == 0) {
+            plan(network.now().plus(network.some(3_000)), () -> paysInAnOpenWindow(order));
+        }
+    }
+
+    private void paysInAnOpenWindow(Order order) {
+        if (provider.chargeUnasked(order.id(), order.total())) {
+            plans++;
+            orders.report(order.id(), () -> plans--);
+        }
+    }
+
+    /// Some pay soon, some just before or after the deadline, some twice, some while cancelling,
+    /// some never.
+    private void canBePaid(Order order) {
+        var id = order.id();
+        int kind = random.nextInt(100);
+        if (kind < 15) {
+            return;
+        }
+        var when =
+                kind < 65
+                        ? network.now().plus(network.some(40_000))
+                        : orders.moment(order.paymentDueAt()).plusMillis(random.nextInt(41) - 20);
+        plan(when, () -> network.act(() -> orders.pay(id, aCard())));
+        if (random.nextInt(4) == 0) {
+            plan(when.plus(network.some(30)), () -> network.act(() -> orders.pay(id, aCard())));
+        }
+        if (random.nextInt(6) == 0) {
+            plan(
+                    when.plusMillis(random.nextInt(6_000) - 1_000),
+                    () -> network.act(() -> cancel(id)));
+        }
+        if (random.nextInt(12) == 0) {
+            plan(
+                    when.plus(network.some(6_000)),
+                    () -> network.act(() -> orchestrator.operate(id, OperatorAction.CANCEL)));
+        }
+    }
+
+    private Card aCard() {
+        return CARDS.get(random.nextInt(CARDS.size()));
+    }
+
+    /// With a probability, within some seconds.
+    private void perhaps(int percent, int seconds, Supplier<Following> action) {
+        if (random.nextInt(100) < percent) {
+            plan(network.now().plus(network.some(seconds * 1000)), () -> network.act(action));
+        }
+    }
+
+    private void perhaps(int percent, int seconds, OrderId id, Consumer<LockedOrder> rule) {
+        perhaps(percent, seconds, () -> orders.change(id, rule));
+    }
+
+    private void plan(Instant when, Runnable action) {
+        plans++;
+        network.at(
+                when,
+                () -> {
+                    plans--;
+                    action.run();
+                });
+    }
+
+    private Duration skew() {
+        return Duration.ofMillis(random.nextInt(5_000) - 2_500);
+    }
+
+    // Invariants.
+
+    private void mayBeCharged(OrderId id) {
+        require(
+                stock.stateOf(id) instanceof State.Committed,
+                id,
+                "was charged before its stock was committed: " + stock.stateOf(id));
+    }
+
+    private void makesSense() {
+        Map<OrderId, Saga> sagas =
+                orchestrator.sagas().stream()
+                        .collect(Collectors.toMap(Saga::orderId, Function.identity()));
+        int gone = 0;
+        for (var order : orders.all()) {
+            var id = order.id();
+            require(sagas.containsKey(id), id, "has no saga");
+            if (order.status().isEnded()) {
+                endedMakesSense(order, sagas.get(id));
+            } else {
+                keptMakesSense(order, sagas.get(id));
+                gone += order.units();
+            }
+            gone += order.lines().getFirst().writtenOff();
+            require(
+                    told.timesRefunded(id) == orders.refundsOf(id),
+                    id,
+                    "was told so often it is refunded: " + told.timesRefunded(id));
+        }
+        if (!isQuiet()) {
+            throw new Violation("a timer still has work");
+        }
+        if (stock.held() != 0 || stock.gone() != gone) {
+            throw new Violation(
+                    "%d units are held, %d gone instead of %d"
+                            .formatted(stock.held(), stock.gone(), gone));
+        }
+    }
+
+    private void keptMakesSense(Order order, Saga saga) {
+        var id = order.id();
+        boolean hasCoupon =
+                order.checkout().couponCode() != null
+                        && stock.holdOf(id) != null
+                        && !lostItsCoupon(order);
+        require(
+                !cancelled.contains(id) && !orchestrator.wasCancelledByOperator(id),
+                id,
+                "was cancelled and is kept");
+        require(saga.state() == SagaState.ORDER_PAID, id, "is kept, its saga " + saga.state());
+        require(
+                stock.stateOf(id) instanceof State.Committed,
+                id,
+                "is paid and its stock is " + stock.stateOf(id));
+        require(
+                Objects.equals(stock.holdOf(id).eventId(), order.eventId()),
+                id,
+                "was not given the units meant for it");
+        require(coupons.isUsedBy(id) == hasCoupon, id, "is paid and its coupon is not used");
+        var account = provider.accountOf(id);
+        long paid = account.captured - account.refunded;
+        require(
+                paid == order.total() && account.money != Money.AUTHORIZED,
+                id,
+                "costs " + order.total() + ": " + account);
+        require(
+                isFairPrice(order, paid, hasCoupon),
+                id,
+                "costs " + paid + " for " + order.units() + " of " + orderedUnits.get(id));
+        require(told.timesPaid(id) == 1, id, "was told so often it is paid: " + told.timesPaid(id));
+        require(told.reasonsOf(id).isEmpty(), id, "was told it ended: " + told.reasonsOf(id));
+    }
+
+    /// Each bottle costs its share of the wines' price, give or take a won. The delivery costs the
+    /// same as long as a bottle is left.
+    private boolean isFairPrice(Order order, long paid, boolean hasCoupon) {
+        long units = orderedUnits.get(order.id());
+        boolean isSentFree =
+                order.fulfilment() == null
+                        || PRICE * units >= DELIVERY_FREE_FROM
+                        || order.units() == 0;
+        long forWine = paid - (isSentFree ? 0 : DELIVERY_COST);
+        long forAll = Math.max(PRICE * units - (hasCoupon ? couponValue : 0), 0);
+        return Math.abs(forWine * units - forAll * order.units()) <= units * units;
+    }
+
+    private void endedMakesSense(Order order, Saga saga) {
+        var id = order.id();
+        require(
+                saga.state() == SagaState.ORDER_CANCELED,
+                id,
+                "has ended for its customer, and its saga is at " + saga.state());
+        var state = stock.stateOf(id);
+        require(
+                !(state instanceof State.Held
+                        || state instanceof State.Waiting
+                        || state instanceof State.Committed),
+                id,
+                "ended and its stock is " + state);
+        require(!coupons.isUsedBy(id), id, "ended and uses a coupon");
+        var account = provider.accountOf(id);
+        require(
+                account.captured == account.refunded && account.money != Money.AUTHORIZED,
+                id,
+                "keeps money it has no right to: " + account);
+        var payment = orders.paymentOf(id);
+        require(
+                payment == null || payment.status() == PaymentStatus.RETURNED,
+                id,
+                "ended and its payment is " + payment);
+        require(
+                told.reasonsOf(id).equals(Set.of(order.reason())),
+                id,
+                "ended because of " + order.reason() + " and was told " + told.reasonsOf(id));
+    }
+
+    private static void require(boolean condition, OrderId order, String otherwise) {
+        if (!condition) {
+            throw new Violation("order " + order + " " + otherwise);
+        }
+    }
+}
