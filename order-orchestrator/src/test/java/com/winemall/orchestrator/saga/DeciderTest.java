@@ -826,6 +826,16 @@ class DeciderTest {
     }
 
     @Test
+    void cancelling_a_paused_saga_resumes_it() {
+        var paused = operator(started(anOrder()), OperatorAction.PAUSE).saga();
+
+        var cancelled = operator(paused, OperatorAction.CANCEL);
+
+        assertThat(cancelled.saga().paused()).isFalse();
+        assertThat(cancelled.messages()).hasSize(1);
+    }
+
+    @Test
     void a_duplicate_order_repeats_no_command_of_a_paused_saga() {
         var order = anOrder();
         var paused = operator(started(order), OperatorAction.PAUSE).saga();

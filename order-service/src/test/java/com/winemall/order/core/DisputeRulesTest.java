@@ -74,6 +74,17 @@ class DisputeRulesTest {
         assertThat(test.order.hold()).isEqualTo(FulfilmentHold.TEST_PAYMENT);
     }
 
+    @Test
+    void an_order_is_held_while_one_of_its_disputes_is_open() {
+        it.then(locked -> locked.disputes().opened());
+
+        it.disputed(dispute(DisputeStatus.OPEN)).event(PaymentDisputed.class);
+        it.disputed(dispute(DisputeStatus.CLOSED));
+
+        assertThat(it.disputes).containsOnlyKeys("dispute-1", "dp_1");
+        assertThat(it.order.hold()).isEqualTo(FulfilmentHold.DISPUTE);
+    }
+
     private boolean decide() {
         return it.change(locked -> locked.disputes().decide(DisputeStatus.CLOSED, "Lee"));
     }

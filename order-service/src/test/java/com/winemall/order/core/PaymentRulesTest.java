@@ -139,6 +139,8 @@ class PaymentRulesTest {
 
         assertThat(isApplied).isFalse();
         it.assertUnchanged();
+        it.then(locked ->
+                assertThat(locked.payment().settle(it.payment, new Authorized(null))).isTrue());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package com.winemall.order.core;
 
+import java.util.List;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,11 +12,16 @@ class PaymentSettingsTest {
 
     @Test
     void a_delivery_cost_that_cannot_be_charged_alone_stops_the_start() {
-        assertThatThrownBy(() -> StoredOrder.PAYMENTS.requireChargeable(99))
+        assertThatThrownBy(() -> withDeliveryCost(99))
                 .isInstanceOf(InvalidSetting.class)
                 .hasMessageContaining("winemall.fulfilment.delivery-cost");
-        assertThatCode(() -> StoredOrder.PAYMENTS.requireChargeable(0)).doesNotThrowAnyException();
-        assertThatCode(() -> StoredOrder.PAYMENTS.requireChargeable(100))
-                .doesNotThrowAnyException();
+        assertThatCode(() -> withDeliveryCost(0)).doesNotThrowAnyException();
+        assertThatCode(() -> withDeliveryCost(100)).doesNotThrowAnyException();
+    }
+
+    private static OrderSettings withDeliveryCost(long cost) {
+        var fulfilment = new FulfilmentSettings(false, true, Duration.ZERO, List.of(), cost, null);
+        return new OrderSettings(
+                StoredOrder.TIMES, fulfilment, StoredOrder.PAYMENTS, StoredOrder.WON);
     }
 }

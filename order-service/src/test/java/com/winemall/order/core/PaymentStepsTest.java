@@ -1,5 +1,6 @@
 package com.winemall.order.core;
 
+import com.winemall.order.core.PaymentProvider.Rejected;
 import static com.winemall.order.core.StoredOrder.DUE;
 import static com.winemall.order.core.StoredOrder.ID;
 import static com.winemall.order.core.StoredOrder.NOON;
@@ -113,6 +114,35 @@ class PaymentStepsTest {
 
         assertThat(refundSteps().next(refund, it.payment)).isInstanceOf(RefundFailed.class);
         assertThat(refundSteps().next(confirmed, it.payment)).isEqualTo(new Refunded());
+    }
+
+    @Test
+    void a_test_payment_or_one_that_was_closed_pays_no_order() {
+        var payment = start("tok_ok");
+        provider.chargeLate(ID, TOTAL);
+        provider.paysIn(ID, new PaymentMode("KRW", true));
+        assertThat(steps().next(payment))
+                .isEqualTo(new Rejected("this shop takes no test payments"));
+
+        provider.refundByHand(ID);
+        assertThat(steps().next(payment)).isEqualTo(new Rejected("the payment was closed"));
+    }
+
+    @Test
+    void no_money_is_reserved_under_an_id_that_could_not_be_stored() {
+        provider.opensAs("pi_1");
+        var over = start("tok_ok");
+        it.answered(new Declined("no"));
+        var current = start("tok_ok");
+
+        assertThat(steps().pay(over)).isInstanceOf(NotDone.class);
+        assertThat(steps().pay(current)).isInstanceOf(Authorized.class);
+        assertThat(provider.callsAbout(ID)).containsExactly(ID + "/authorization/2");
+    }
+
+    @Test
+    void a_card_token_does_not_appear_in_logs() {
+        assertThat(start("tok_ok").toString()).contains("secret").doesNotContain("tok_ok");
     }
 
     private Refund refundOfCancelledOrder() {

@@ -136,6 +136,32 @@ class RefundTest {
                 .contains(new RefundPending());
     }
 
+    @Test
+    void a_dispute_that_the_shop_has_won_does_not_count() {
+        var won = new Dispute("dp_1", DisputeStatus.CLOSED, 55_000, "general", null, NOON);
+
+        assertThat(NEW.answerIn(paid(0, Map.of()), List.of(won))).isEmpty();
+    }
+
+    @Test
+    void a_failure_in_the_providers_record_ends_a_confirmed_refund() {
+        var failure = new RefundFailed("card closed");
+        var refunded = NEW.after(new Refunded(), SETTINGS, NOON);
+        var later = NOON.plusSeconds(60);
+
+        assertThat(refunded.answerIn(paid(0, Map.of(ID.toString(), failure)), List.of()))
+                .contains(failure);
+        assertThat(refunded.after(failure, SETTINGS, later).since()).isEqualTo(later);
+    }
+
+    @Test
+    void the_customer_has_the_money_from_the_provider_from_staff_or_from_the_bank() {
+        assertThat(RefundState.values())
+                .filteredOn(RefundState::isPaid)
+                .containsExactly(
+                        RefundState.REFUNDED, RefundState.SETTLED, RefundState.CHARGED_BACK);
+    }
+
     private static Intent paid(long refunded, Map<String, RefundAnswer> refunds) {
         return new Intent(
                 Money.CAPTURED,

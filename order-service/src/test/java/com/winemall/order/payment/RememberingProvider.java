@@ -34,6 +34,7 @@ public final class RememberingProvider implements PaymentProvider {
     private final Map<OrderId, RefundAnswer> refundAnswers = new HashMap<>();
     private final Map<OrderId, List<Dispute>> disputes = new HashMap<>();
     private final Map<OrderId, PaymentMode> modes = new HashMap<>();
+    private @Nullable String reference;
     private boolean down;
     private boolean chargesAtOnce;
 
@@ -66,6 +67,16 @@ public final class RememberingProvider implements PaymentProvider {
         return down
                 ? new NotDone("down")
                 : new PaymentPage(URI.create("https://pay.test/?back=" + returnTo), Map.of());
+    }
+
+    /// From now on the provider chooses this id for each payment.
+    public synchronized void opensAs(String id) {
+        reference = id;
+    }
+
+    @Override
+    public synchronized Opening open(Charge charge) {
+        return new Opened(reference == null ? charge.reference() : reference);
     }
 
     @Override

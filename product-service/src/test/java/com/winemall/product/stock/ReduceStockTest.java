@@ -143,6 +143,45 @@ class ReduceStockTest {
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(1);
     }
 
+    @Test
+    void units_that_an_order_gives_up_go_to_the_queue_at_once() {
+        var until = NOON.plus(Duration.ofDays(1));
+        var first = new OrderId(new UUID(1, 2));
+        var second = new OrderId(new UUID(1, 3));
+        var third = new OrderId(new UUID(1, 4));
+        handle(Asked.reserve(new OrderId(new UUID(1, 5)), null, new OrderLine(ALMAVIVA, 2)));
+        handle(Asked.reserveOrQueue(first, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(Asked.reserveOrQueue(second, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(Asked.reserveOrQueue(third, null, until, new OrderLine(ALMAVIVA, 1)));
+        assertThat(stocks.stock(ALMAVIVA).lastSequence()).isEqualTo(3);
+
+        handle(reduce(4, left(ALMAVIVA, 2, 0)));
+        assertThat(served()).containsExactly(first);
+        handle(Asked.commit(ORDER, LINES));
+        handle(reduce(6, left(ALMAVIVA, 1, 0)));
+        assertThat(served()).containsExactly(first, second);
+        handle(Asked.takeBack(ORDER, LINES));
+        assertThat(served()).containsExactly(first, second, third);
+    }
+
+    @Test
+    void a_return_that_overtakes_its_reservation_refuses_it() {
+        var order = new OrderId(new UUID(1, 2));
+        var line = new OrderLine(ALMAVIVA, 1);
+
+        handle(Asked.takeBack(order, line));
+
+        assertThat(handle(Asked.reserve(order, null, line)))
+                .isInstanceOf(StockReply.StockRejected.class);
+    }
+
+    private List<OrderId> served() {
+        return stocks.announcements().stream()
+                .filter(StockReply.StockReserved.class::isInstance)
+                .map(StockReply::orderId)
+                .toList();
+    }
+
     private StockReply handle(StockCommand command) {
         return stocks.inOneTransaction(NOON, batch -> List.of(batch.handle(command))).getFirst();
     }
