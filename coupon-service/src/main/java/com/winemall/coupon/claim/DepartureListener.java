@@ -1,41 +1,23 @@
 package com.winemall.coupon.claim;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.Departures;
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.messaging.PollListener;
-import com.winemall.starter.messaging.PollMode;
-import com.winemall.starter.messaging.Received;
+import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
 /// Ends the places of former customers in the queues of campaigns.
 @Component
-class DepartureListener implements PollListener<UserEvent> {
+class DepartureListener extends BatchListener<UserEvent> {
 
     private final Departures departures;
 
     DepartureListener(Departures departures) {
+        super(Topics.USER_EVENTS, "queues");
         this.departures = departures;
-    }
-
-    @Override
-    public Topic<UserEvent> topic() {
-        return Topics.USER_EVENTS;
-    }
-
-    @Override
-    public String name() {
-        return "queues";
-    }
-
-    @Override
-    public PollMode pollMode() {
-        return PollMode.BATCHED;
     }
 
     @Override
@@ -44,9 +26,7 @@ class DepartureListener implements PollListener<UserEvent> {
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<UserEvent>> poll) {
-        departures.add(
-                poll.stream().map(received -> received.message().customerId().value()).toList());
-        return List.of();
+    protected void handle(List<UserEvent> events) {
+        departures.add(events.stream().map(event -> event.customerId().value()).toList());
     }
 }

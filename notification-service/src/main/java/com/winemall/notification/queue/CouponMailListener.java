@@ -2,11 +2,11 @@ package com.winemall.notification.queue;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
-import com.winemall.notification.BatchListener;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.Mails;
+import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;

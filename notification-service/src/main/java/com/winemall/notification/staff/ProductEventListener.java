@@ -2,11 +2,11 @@ package com.winemall.notification.staff;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent;
-import com.winemall.notification.BatchListener;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.Mails;
+import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

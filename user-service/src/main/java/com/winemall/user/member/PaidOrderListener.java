@@ -3,15 +3,11 @@ package com.winemall.user.member;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.messaging.PollListener;
-import com.winemall.starter.messaging.PollMode;
-import com.winemall.starter.messaging.Received;
+import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /// Makes the customer of a large paid order VIP, once and permanently. Orders are not added up.
 @Component
-class PaidOrderListener implements PollListener<OrderEvent> {
+class PaidOrderListener extends BatchListener<OrderEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(PaidOrderListener.class);
     private static final int UNITS_MIN = 100;
@@ -32,24 +28,10 @@ class PaidOrderListener implements PollListener<OrderEvent> {
     private final Clock clock;
 
     PaidOrderListener(Members members, MemberEvents events, Clock clock) {
+        super(Topics.ORDER_EVENTS, "vip");
         this.members = members;
         this.events = events;
         this.clock = clock;
-    }
-
-    @Override
-    public Topic<OrderEvent> topic() {
-        return Topics.ORDER_EVENTS;
-    }
-
-    @Override
-    public String name() {
-        return "vip";
-    }
-
-    @Override
-    public PollMode pollMode() {
-        return PollMode.BATCHED;
     }
 
     @Override
@@ -60,11 +42,11 @@ class PaidOrderListener implements PollListener<OrderEvent> {
     /// The events go through the outbox, because handling an order a second time would not produce
     /// them again.
     @Override
-    public List<Outgoing> onPoll(List<Received<OrderEvent>> poll) {
+    protected void handle(List<OrderEvent> messages) {
         // Sorted by id, so that two instances cannot deadlock.
         Map<CustomerId, OrderId> orders = new TreeMap<>();
-        for (var received : poll) {
-            if (received.message() instanceof OrderPaid paid && paid.units() >= UNITS_MIN) {
+        for (var paid : only(OrderPaid.class, messages)) {
+            if (paid.units() >= UNITS_MIN) {
                 orders.putIfAbsent(paid.customerId(), paid.orderId());
             }
         }
@@ -72,7 +54,6 @@ class PaidOrderListener implements PollListener<OrderEvent> {
                 members.lock(customer.value())
                         .filter(Member::becomeVip)
                         .ifPresent(member -> store(member, order)));
-        return List.of();
     }
 
     private void store(Member member, OrderId order) {

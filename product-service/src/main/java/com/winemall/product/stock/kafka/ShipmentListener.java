@@ -4,7 +4,6 @@ import static java.util.Comparator.comparingLong;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -12,10 +11,7 @@ import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.OpenOrders.Progress;
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.messaging.PollListener;
-import com.winemall.starter.messaging.PollMode;
-import com.winemall.starter.messaging.Received;
+import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /// Records which paid orders were sent or collected.
 @Component
-class ShipmentListener implements PollListener<OrderEvent> {
+class ShipmentListener extends BatchListener<OrderEvent> {
 
     private static final Set<Class<? extends Message>> TYPES =
             Set.of(OrderShipped.class, OrderCollected.class, ShipmentWithdrawn.class);
@@ -33,22 +29,8 @@ class ShipmentListener implements PollListener<OrderEvent> {
     private final OpenOrders orders;
 
     ShipmentListener(OpenOrders orders) {
+        super(Topics.ORDER_EVENTS, "shipments");
         this.orders = orders;
-    }
-
-    @Override
-    public Topic<OrderEvent> topic() {
-        return Topics.ORDER_EVENTS;
-    }
-
-    @Override
-    public String name() {
-        return "shipments";
-    }
-
-    @Override
-    public PollMode pollMode() {
-        return PollMode.BATCHED;
     }
 
     @Override
@@ -57,11 +39,10 @@ class ShipmentListener implements PollListener<OrderEvent> {
     }
 
     @Override
-    public List<Outgoing> onPoll(List<Received<OrderEvent>> poll) {
+    protected void handle(List<OrderEvent> events) {
         // Sorted by id, so that two instances cannot deadlock.
         Map<OrderId, Progress> newest = new TreeMap<>();
-        for (var received : poll) {
-            var event = received.message();
+        for (var event : events) {
             newest.merge(
                     event.orderId(),
                     new Progress(
@@ -71,6 +52,5 @@ class ShipmentListener implements PollListener<OrderEvent> {
                     BinaryOperator.maxBy(comparingLong(Progress::version)));
         }
         orders.store(newest.values());
-        return List.of();
     }
 }
