@@ -1,5 +1,9 @@
 package com.winemall.orchestrator.saga;
 
+import static com.winemall.orchestrator.saga.Step.Kind.CHECK;
+import static com.winemall.orchestrator.saga.Step.Kind.COMPENSATABLE;
+import static com.winemall.orchestrator.saga.Step.Kind.PIVOT;
+
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.WhenOutOfStock;
@@ -68,43 +72,21 @@ public final class PlaceOrderSaga {
     /// money is captured only after the stock is committed.
     private List<Stage> stages() {
         return List.of(
-                new Step(
-                        CHECK_COUPON,
-                        saga -> mayWaitWithCoupon(saga.order()),
-                        Step.Kind.CHECK,
-                        COUPONS,
-                        SagaState.CHECK_COUPON,
-                        SagaState.ROLLBACK_COUPON,
-                        PlaceOrderSaga::checkCoupon,
-                        PlaceOrderSaga::returnCoupon),
-                new Step(
-                        CHECK_STOCK,
-                        _ -> true,
-                        Step.Kind.COMPENSATABLE,
-                        PRODUCTS,
-                        SagaState.CHECK_STOCK,
-                        SagaState.ROLLBACK_STOCK,
-                        this::reserveStock,
-                        PlaceOrderSaga::releaseStock),
-                new Step(
-                        APPLY_COUPON,
-                        Saga::hasCoupon,
-                        Step.Kind.COMPENSATABLE,
-                        COUPONS,
-                        SagaState.APPLY_COUPON,
-                        SagaState.ROLLBACK_COUPON,
-                        PlaceOrderSaga::redeemCoupon,
-                        PlaceOrderSaga::returnCoupon),
+                Step.named(CHECK_COUPON, CHECK, COUPONS)
+                        .when(saga -> mayWaitWithCoupon(saga.order()))
+                        .sends(PlaceOrderSaga::checkCoupon, SagaState.CHECK_COUPON)
+                        .compensatedBy(PlaceOrderSaga::returnCoupon, SagaState.ROLLBACK_COUPON),
+                Step.named(CHECK_STOCK, COMPENSATABLE, PRODUCTS)
+                        .sends(this::reserveStock, SagaState.CHECK_STOCK)
+                        .compensatedBy(PlaceOrderSaga::releaseStock, SagaState.ROLLBACK_STOCK),
+                Step.named(APPLY_COUPON, COMPENSATABLE, COUPONS)
+                        .when(Saga::hasCoupon)
+                        .sends(PlaceOrderSaga::redeemCoupon, SagaState.APPLY_COUPON)
+                        .compensatedBy(PlaceOrderSaga::returnCoupon, SagaState.ROLLBACK_COUPON),
                 new Milestone(SagaState.ORDER_COMPLETED, PlaceOrderSaga::completed),
-                new Step(
-                        COMMIT_STOCK,
-                        _ -> true,
-                        Step.Kind.PIVOT,
-                        PRODUCTS,
-                        SagaState.COMMIT_STOCK,
-                        SagaState.ROLLBACK_COMMIT,
-                        PlaceOrderSaga::commitStock,
-                        PlaceOrderSaga::returnStock),
+                Step.named(COMMIT_STOCK, PIVOT, PRODUCTS)
+                        .sends(PlaceOrderSaga::commitStock, SagaState.COMMIT_STOCK)
+                        .compensatedBy(PlaceOrderSaga::returnStock, SagaState.ROLLBACK_COMMIT),
                 new Milestone(SagaState.ORDER_PAID, PlaceOrderSaga::stockCommitted));
     }
 

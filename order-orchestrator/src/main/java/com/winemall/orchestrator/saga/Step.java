@@ -25,6 +25,11 @@ public record Step(
         BiFunction<Saga, CommandId, Message> compensation)
         implements Stage {
 
+    /// Begins a step that every order has.
+    static Named named(String name, Kind kind, Participant participant) {
+        return new Named(name, kind, participant, _ -> true);
+    }
+
     Message message(Saga saga, Direction direction) {
         var id = commandId(saga.orderId(), direction);
         return switch (direction) {
@@ -54,5 +59,34 @@ public record Step(
         PIVOT,
         /// Cannot be refused, only delayed.
         RETRIABLE
+    }
+
+    /// A step without its command.
+    record Named(String name, Kind kind, Participant participant, Predicate<Saga> condition) {
+
+        Named when(Predicate<Saga> onlyIf) {
+            return new Named(name, kind, participant, onlyIf);
+        }
+
+        Sending sends(BiFunction<Saga, CommandId, Message> command, SagaState whilePending) {
+            return new Sending(this, command, whilePending);
+        }
+    }
+
+    /// A step without its compensation.
+    record Sending(Named step, BiFunction<Saga, CommandId, Message> command, SagaState state) {
+
+        Step compensatedBy(
+                BiFunction<Saga, CommandId, Message> compensation, SagaState whilePending) {
+            return new Step(
+                    step.name(),
+                    step.condition(),
+                    step.kind(),
+                    step.participant(),
+                    state,
+                    whilePending,
+                    command,
+                    compensation);
+        }
     }
 }

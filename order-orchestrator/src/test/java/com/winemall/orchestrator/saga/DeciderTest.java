@@ -906,15 +906,13 @@ class DeciderTest {
     }
 
     private static Step step(String name, Step.Kind kind) {
-        return new Step(
-                name,
-                _ -> true,
-                kind,
-                new Participant("shop", name),
-                SagaState.COMMIT_STOCK,
-                SagaState.ROLLBACK_COMMIT,
-                (_, id) -> new CommitStock(id, anOrder().orderId(), List.of()),
-                (_, id) -> new ReturnStock(id, anOrder().orderId(), List.of()));
+        return Step.named(name, kind, new Participant("shop", name))
+                .sends(
+                        (_, id) -> new CommitStock(id, anOrder().orderId(), List.of()),
+                        SagaState.COMMIT_STOCK)
+                .compensatedBy(
+                        (_, id) -> new ReturnStock(id, anOrder().orderId(), List.of()),
+                        SagaState.ROLLBACK_COMMIT);
     }
 
     private static OrderOutcome noOutcome(Saga saga) {
