@@ -179,7 +179,7 @@ class StockIT {
                         && it.orderId().equals(third)
                         && it.position() == 2);
         assertThat(stock(wine))
-                .as("one unit is kept for the next in line")
+                .as("one unit is kept for the next in the queue")
                 .isEqualTo(new Stock(3, 2, 0, 2));
     }
 

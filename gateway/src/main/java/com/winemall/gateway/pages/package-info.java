@@ -1,4 +1,6 @@
-/// The shop's web pages, as built by the module `pages`.
+/// The shop's web pages, as built by the module `pages`. The gateway serves them because the login
+/// cookies need pages and API on one origin; an extra server would only be another route. Their
+/// browser tests are here, too: they need the real cookies, headers and Content-Security-Policy.
 @NullMarked
 package com.winemall.gateway.pages;
 

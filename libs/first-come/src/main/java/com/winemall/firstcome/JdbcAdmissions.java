@@ -66,7 +66,7 @@ class JdbcAdmissions {
                                 then (select epoch from pool where pool.pool_id = written.pool_id)
                             end
                         from unnest(:pools::uuid[], :tickets, :people::uuid[], :references::uuid[],
-                            :requests, :quantities, :states, :numbers::bigint[], :fromLine,
+                            :requests, :quantities, :states, :numbers::bigint[], :fromQueue,
                             :arrived::timestamptz[], :admitted::timestamptz[], :codes)
                             as written (pool_id, ticket, person, reference, request, quantity,
                                 state, number, from_line, arrived_at, admitted_at, code)
@@ -85,7 +85,7 @@ class JdbcAdmissions {
                 .param("quantities", ints(rows, row -> row.admission().quantity()))
                 .param("states", texts(rows, AdmissionRow::state))
                 .param("numbers", texts(rows, row -> row.admission().number()))
-                .param("fromLine", booleans(rows, row -> row.admission().fromQueue()))
+                .param("fromQueue", booleans(rows, row -> row.admission().fromQueue()))
                 .param("arrived", texts(rows, row -> row.admission().arrivedAt()))
                 .param("admitted", texts(rows, row -> row.admission().admittedAt()))
                 .param("codes", texts(rows, AdmissionRow::code))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param eventId the sale event that the units belong to
 /// @param name of the product when it was reserved; absent if there is no such product
 /// @param unitPrice in minor units, when it was reserved
-/// @param fromLine whether the order is or was queued for stock
+/// @param fromQueue whether the order is or was queued for stock
 public record Hold(
         OrderId orderId,
         ProductId productId,
@@ -28,7 +28,7 @@ public record Hold(
         int quantity,
         @Nullable String name,
         long unitPrice,
-        boolean fromLine,
+        boolean fromQueue,
         State state) {
 
     Hold to(State next) {
@@ -55,7 +55,7 @@ public record Hold(
                 units,
                 newName,
                 price,
-                fromLine,
+                fromQueue,
                 next);
     }
 

@@ -52,8 +52,8 @@ final class ReservationReplies {
             return new StockRejected(commandId, orderId, reason, shortages);
         }
         var reserved = lines.stream().map(ReservationReplies::pricedLine).toList();
-        boolean fromLine = lines.stream().anyMatch(Hold::fromLine);
-        return new StockReserved(commandId, orderId, reserved, fromLine, heldUntil);
+        boolean fromQueue = lines.stream().anyMatch(Hold::fromQueue);
+        return new StockReserved(commandId, orderId, reserved, fromQueue, heldUntil);
     }
 
     /// What has become of a queued order: it has moved up, got its units, or waited too long.

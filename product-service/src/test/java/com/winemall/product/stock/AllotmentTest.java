@@ -271,7 +271,7 @@ class AllotmentTest {
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(6);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(6);
-        assertThat(stocks.announcements()).as("nothing for the line").isEmpty();
+        assertThat(stocks.announcements()).as("nothing for the queue").isEmpty();
         assertThat(stocks.events())
                 .as("nor for general sale")
                 .noneMatch(StockReplenished.class::isInstance);

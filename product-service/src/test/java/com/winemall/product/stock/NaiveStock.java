@@ -295,7 +295,7 @@ final class NaiveStock {
                 if (!command.waitUntil().isAfter(now)) {
                     head.refuse(CancelReason.WAIT_EXPIRED, free(wine));
                 } else if (free(wine) >= head.quantity) {
-                    head.fromLine = true;
+                    head.fromQueue = true;
                     head.hold(now.plus(command.holdForWhenServed()));
                     openUnits.computeIfPresent(wine, (_, units) -> Math.min(units, free(wine)));
                 } else {
@@ -350,7 +350,7 @@ final class NaiveStock {
         private final long price;
         private State state = State.NONE;
         private Instant heldUntil = Instant.MIN;
-        private boolean fromLine;
+        private boolean fromQueue;
 
         /// An order that joins the queue is served in the next poll at the earliest.
         private boolean joinedBefore;
@@ -392,7 +392,7 @@ final class NaiveStock {
                                 List.of(
                                         new PricedLine(
                                                 wine, RememberedStocks.NAME, price, quantity)),
-                                fromLine,
+                                fromQueue,
                                 heldUntil);
                 case WAITING ->
                         new StockAwaited(

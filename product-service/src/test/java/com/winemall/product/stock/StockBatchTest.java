@@ -654,7 +654,7 @@ class StockBatchTest {
         waitFor(order(2), units(ALMAVIVA, 2));
 
         receive(ALMAVIVA, 3);
-        assertThat(stocks.events()).as("one is kept for the next in line").isEmpty();
+        assertThat(stocks.events()).as("one is kept for the next in the queue").isEmpty();
         receive(ALMAVIVA, 2);
 
         assertThat(stocks.events()).containsExactly(replenished(1, 1, now));

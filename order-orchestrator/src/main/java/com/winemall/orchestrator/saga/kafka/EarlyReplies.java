@@ -25,9 +25,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Replies that were received before their saga was committed. They are stored, so that they do not
-/// block the replies to other sagas, and sent to their topic again when their sagas exist. Those
-/// that are too old are sent, too, and become dead letters.
+/// Replies whose saga does not exist. Commands leave only after the commit, but after a restore of
+/// the database Kafka may have replies to sagas that their events have yet to start again. Retrying
+/// them would block the replies to other sagas.
+///
+/// They are stored, and sent to their topic again when their sagas exist. Those that are too old
+/// are sent, too, and become dead letters.
 @Component
 public class EarlyReplies implements DueRows {
 
