@@ -121,6 +121,8 @@ springdoc:
   # Generates the OpenAPI document on the first request instead of at start.
   pre-loading-enabled: false
   default-produces-media-type: application/json
+  # The components of a record such as Paging are query parameters, not one object.
+  default-flat-param-object: true
 
 logging:
   # Message first, then the fields.

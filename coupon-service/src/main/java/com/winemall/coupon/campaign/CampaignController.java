@@ -5,10 +5,14 @@ import com.winemall.coupon.CouponApiProblem;
 import com.winemall.firstcome.Pools;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -53,6 +57,10 @@ class CampaignController {
     }
 
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = Campaign.class)))
     ResponseEntity<?> create(
             @Valid @RequestBody CreateCampaign wanted, Caller caller, HttpServletRequest request) {
         return idempotency.once(caller, request, wanted, () -> created(wanted, caller));
@@ -107,6 +115,10 @@ class CampaignController {
 
     /// 202, because the queue is served afterwards.
     @PostMapping("/{campaignId}/issues")
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "202",
+            content = @Content(schema = @Schema(implementation = Campaign.class)))
     ResponseEntity<?> issue(
             @PathVariable UUID campaignId,
             @Valid @RequestBody IssueCoupons issue,

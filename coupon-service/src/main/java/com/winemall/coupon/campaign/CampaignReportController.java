@@ -11,6 +11,9 @@ import com.winemall.firstcome.PoolView;
 import com.winemall.firstcome.Pools;
 import com.winemall.firstcome.Statistics;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
@@ -58,6 +61,12 @@ class CampaignReportController {
 
     /// Available once the last admission is written: an unfinished log proves nothing.
     @GetMapping("/{campaignId}/admissions")
+    @ApiResponse(
+            responseCode = "200",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_NDJSON_VALUE,
+                            schema = @Schema(type = "string", format = "binary")))
     void admissions(@PathVariable UUID campaignId, HttpServletResponse response)
             throws IOException {
         if (pool(campaignId).state() != PoolState.SETTLED) {

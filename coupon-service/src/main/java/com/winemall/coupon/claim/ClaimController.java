@@ -5,10 +5,14 @@ import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.campaign.Campaigns;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.StoredAnswers;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.AccountPeriod;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.List;
@@ -49,6 +53,19 @@ class ClaimController {
     }
 
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "200",
+            description = "Claimed before",
+            content = @Content(schema = @Schema(implementation = ClaimResponse.class)))
+    @ApiResponse(
+            responseCode = "201",
+            description = "ASSIGNED",
+            content = @Content(schema = @Schema(implementation = ClaimResponse.class)))
+    @ApiResponse(
+            responseCode = "202",
+            description = "WAITING",
+            content = @Content(schema = @Schema(implementation = ClaimResponse.class)))
     ResponseEntity<?> claim(
             @PathVariable UUID campaignId, Caller caller, HttpServletRequest request) {
         caller.requireConfirmedEmail();

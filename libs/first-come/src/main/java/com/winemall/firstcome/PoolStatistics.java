@@ -1,5 +1,6 @@
 package com.winemall.firstcome;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,5 +12,6 @@ import java.util.Map;
 /// @param series the seconds with at least one count, in order
 public record PoolStatistics(Map<String, Long> totals, List<Second> series) {
 
+    @Schema(name = "PoolSecond")
     public record Second(Instant at, Map<String, Long> counts) {}
 }

@@ -7,6 +7,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -111,6 +112,7 @@ class SuppressionController {
         return suppression;
     }
 
+    @Schema(name = "Lift")
     record Reason(@NotBlank @Size(max = 500) String reason) {}
 
     /// @param notificationId the mail that bounced, if SES reported it

@@ -6,6 +6,9 @@ import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.UnsubscribeLinks;
 import com.winemall.notification.mail.UnsubscribeLinks.Subscription;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -46,11 +49,23 @@ class UnsubscribeController {
     }
 
     @GetMapping
+    @ApiResponse(
+            responseCode = "200",
+            content =
+                    @Content(
+                            mediaType = MediaType.TEXT_HTML_VALUE,
+                            schema = @Schema(type = "string")))
     ResponseEntity<String> ask(@RequestParam(required = false) @Nullable String token) {
         return page("unsubscribe", read(token));
     }
 
     @PostMapping
+    @ApiResponse(
+            responseCode = "200",
+            content =
+                    @Content(
+                            mediaType = MediaType.TEXT_HTML_VALUE,
+                            schema = @Schema(type = "string")))
     ResponseEntity<String> unsubscribe(@RequestParam(required = false) @Nullable String token) {
         var subscription = read(token);
         boolean changed = notices.optOut(subscription.customer(), subscription.product());

@@ -2,6 +2,7 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.orchestrator.audit.AuditResults.Findings;
 import com.winemall.starter.audit.Check;
+import io.swagger.v3.oas.annotations.Parameter;
 import java.util.List;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -21,7 +22,9 @@ class ShopAuditController {
 
     /// Audits the shop now.
     @GetMapping("/api/audit")
-    List<Check> audit(@RequestHeader(HttpHeaders.AUTHORIZATION) String authorization) {
+    List<Check> audit(
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
         var checks = audit.run(authorization);
         results.save(checks);
         return checks;

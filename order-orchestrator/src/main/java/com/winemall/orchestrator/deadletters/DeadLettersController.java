@@ -1,10 +1,19 @@
 package com.winemall.orchestrator.deadletters;
 
+import com.winemall.starter.deadletter.DeadLetter;
+import com.winemall.starter.deadletter.DeadLetterView;
+import com.winemall.starter.deadletter.Discard;
 import com.winemall.starter.instances.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotEmpty;
@@ -56,10 +65,20 @@ class DeadLettersController {
 
     /// The newest first. Services that do not respond are left out and named.
     @GetMapping
+    @Parameter(name = "topic", in = ParameterIn.QUERY, schema = @Schema(type = "string"))
+    @Parameter(
+            name = "status",
+            in = ParameterIn.QUERY,
+            schema = @Schema(implementation = DeadLetter.Status.class))
+    @Parameter(name = "q", in = ParameterIn.QUERY, schema = @Schema(type = "string"))
+    @ApiResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = DeadLetterPage.class)))
     ResponseEntity<?> search(
             @Valid Paging paging,
             HttpServletRequest request,
-            @RequestHeader(HttpHeaders.AUTHORIZATION) String authorization) {
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
         // Each service may have all letters of the page.
         long wanted = paging.offset() + paging.size();
         int chunk = (int) Math.min(wanted, Paging.SIZE_MAX);
@@ -106,14 +125,40 @@ class DeadLettersController {
         return document.path("page").path("totalElements").asLong();
     }
 
-    /// Only the service that has the letter knows it, so all are asked.
-    @PostMapping("/{id}/{decision:redrive|discard}")
-    ResponseEntity<?> decide(
+    @PostMapping("/{id}/redrive")
+    @ApiResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = DeadLetterView.class)))
+    ResponseEntity<?> redrive(
             @PathVariable String id,
-            @PathVariable String decision,
-            @RequestBody(required = false) @Nullable String body,
             HttpServletRequest request,
-            @RequestHeader(HttpHeaders.AUTHORIZATION) String authorization) {
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
+        return decide(id, "redrive", null, request, authorization);
+    }
+
+    /// @param body validated by the service that has the letter
+    @PostMapping("/{id}/discard")
+    @ApiResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = DeadLetterView.class)))
+    ResponseEntity<?> discard(
+            @PathVariable String id,
+            @Schema(implementation = Discard.class) @RequestBody(required = false)
+                    @Nullable String body,
+            HttpServletRequest request,
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
+        return decide(id, "discard", body, request, authorization);
+    }
+
+    /// Only the service that has the letter knows it, so all are asked.
+    private ResponseEntity<?> decide(
+            String id,
+            String decision,
+            @Nullable String body,
+            HttpServletRequest request,
+            String authorization) {
         var responses =
                 settings.services().values().stream()
                         .map(service -> client.decide(service, id, decision, body, authorization))
@@ -174,5 +219,9 @@ class DeadLettersController {
     record Settings(@NotEmpty Map<String, Instances> services) {}
 
     /// @param unavailable services whose letters are missing
-    record DeadLetterPage(List<JsonNode> content, PageOf.Page page, List<String> unavailable) {}
+    record DeadLetterPage(
+            @ArraySchema(schema = @Schema(implementation = DeadLetterView.class))
+                    List<JsonNode> content,
+            PageOf.Page page,
+            List<String> unavailable) {}
 }

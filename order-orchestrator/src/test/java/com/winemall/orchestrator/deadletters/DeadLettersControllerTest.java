@@ -131,7 +131,9 @@ class DeadLettersControllerTest {
 
     private ResponseEntity<?> decide(UUID letter, String decision, String body) {
         var request = new MockHttpServletRequest("POST", "/api/dead-letters/" + letter);
-        return controller.decide(letter.toString(), decision, body, request, "Bearer token");
+        return decision.equals("redrive")
+                ? controller.redrive(letter.toString(), request, "Bearer token")
+                : controller.discard(letter.toString(), body, request, "Bearer token");
     }
 
     private static void assertUnavailable(Runnable call) {

@@ -11,11 +11,15 @@ import com.winemall.order.ordering.Orders;
 import com.winemall.order.ordering.web.OrderProblem;
 import com.winemall.order.ordering.web.OrderView;
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -53,6 +57,10 @@ class CancellationController {
     }
 
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "202",
+            content = @Content(schema = @Schema(implementation = OrderView.class)))
     ResponseEntity<?> cancel(
             Caller caller,
             HttpServletRequest request,

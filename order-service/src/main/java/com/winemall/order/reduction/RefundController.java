@@ -12,9 +12,13 @@ import com.winemall.order.ordering.Orders;
 import com.winemall.order.ordering.web.OrderProblem;
 import com.winemall.order.payment.refund.Refunds;
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
@@ -66,6 +70,10 @@ class RefundController {
     }
 
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = RefundView.class)))
     ResponseEntity<?> refund(
             Caller caller,
             HttpServletRequest request,
@@ -184,6 +192,7 @@ class RefundController {
             REFUNDED
         }
 
+        @Schema(name = "RefundLine")
         record LineView(ProductId productId, @Nullable String name, int quantity) {}
     }
 }

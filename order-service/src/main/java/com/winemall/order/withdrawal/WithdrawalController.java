@@ -12,6 +12,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -98,9 +99,11 @@ class WithdrawalController {
     }
 
     /// @param until wine can be given back; absent before the customer has it
+    @Schema(name = "Withdrawals")
     record OfOrder(@Nullable Instant until, List<Withdrawal> withdrawals) {}
 
     record Bottles(@NotNull UUID productId, @Min(1) @Max(999) int quantity) {}
 
+    @Schema(name = "WithdrawalReceipt")
     record Receipt(@NotNull Boolean restock) {}
 }

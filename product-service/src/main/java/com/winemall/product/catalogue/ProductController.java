@@ -9,10 +9,14 @@ import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.ReviewStockHandler;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -20,6 +24,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -62,7 +67,7 @@ class ProductController {
         this.clock = clock;
     }
 
-    @GetMapping
+    @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     FoundProducts search(@Valid ProductSearch search, @Valid Paging paging) {
         if (!ProductQueries.canSortBy(search.sort())) {
             throw ProblemException.invalid(
@@ -81,6 +86,10 @@ class ProductController {
     }
 
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = Product.class)))
     ResponseEntity<?> add(
             Caller caller, HttpServletRequest request, @Valid @RequestBody NewProduct body) {
         return idempotency.once(caller, request, body, () -> add(body));

@@ -1,10 +1,14 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,6 +45,10 @@ class ProductFileController {
 
     /// @param dryRun whether to tell only what would happen; nothing is stored under the key, then
     @PostMapping(path = "/imports", consumes = "text/csv")
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = ImportResult.Imported.class)))
     ResponseEntity<?> upload(
             Caller caller,
             HttpServletRequest request,

@@ -1,6 +1,7 @@
 package com.winemall.user.member;
 
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -81,6 +82,7 @@ class MemberController {
     /// The password is hashed before the transaction, which holds a database connection. An address
     /// that is taken needs no hash; nor does a repeated request.
     @PostMapping
+    @TakesIdempotencyKey
     @ApiResponse(
             responseCode = "201",
             content = @Content(schema = @Schema(implementation = Profile.class)))

@@ -10,22 +10,22 @@ import org.jspecify.annotations.Nullable;
 /// A record that a consumer of this service could not handle.
 ///
 /// @param actions what operators did with it, oldest first
-record DeadLetter(UUID id, DeadRecord record, Status status, List<Action> actions) {
+public record DeadLetter(UUID id, DeadRecord record, Status status, List<Action> actions) {
 
-    enum Status {
+    public enum Status {
         WAITING,
         REDRIVEN,
         DISCARDED
     }
 
-    enum Kind {
+    public enum Kind {
         REDRIVE,
         DISCARD
     }
 
     /// @param reason why the operator discarded it
     /// @param error why the redrive failed
-    record Action(
+    public record Action(
             @JsonProperty("action") Kind kind,
             String by,
             Instant at,

@@ -1,12 +1,8 @@
 package com.winemall.starter.web;
 
 import com.winemall.tokens.AdultsOnly;
-import io.swagger.v3.oas.models.security.SecurityRequirement;
-import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.time.Duration;
 import java.util.List;
-import org.springdoc.core.customizers.OpenApiCustomizer;
-import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -37,11 +33,6 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 })
 public class WebAutoConfiguration {
 
-    static {
-        // Comes from the access token and is no parameter of the API.
-        SpringDocUtils.getConfig().addRequestWrapperToIgnore(Caller.class);
-    }
-
     /// Also removes the converter for YAML: springdoc brings a YAML library, and Spring would then
     /// accept request bodies in YAML.
     @Bean
@@ -71,15 +62,6 @@ public class WebAutoConfiguration {
                 AdultCheckInterceptor.register(registry, shop.adultCheck());
             }
         };
-    }
-
-    /// Adds the access token to the OpenAPI document, so that Swagger UI can send it.
-    @Bean
-    OpenApiCustomizer tokenInOpenApi() {
-        var token = new SecurityScheme().type(SecurityScheme.Type.HTTP).scheme("bearer");
-        return document ->
-                document.schemaRequirement("token", token)
-                        .addSecurityItem(new SecurityRequirement().addList("token"));
     }
 
     @ConfigurationProperties("winemall.shop")

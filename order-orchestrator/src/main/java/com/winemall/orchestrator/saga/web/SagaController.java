@@ -15,6 +15,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -110,12 +111,14 @@ class SagaController {
     }
 
     @PostMapping("/{orderId}/cancel")
+    @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> cancel(
             Caller caller, @PathVariable UUID orderId, @Valid @RequestBody Reason reason) {
         return handle(caller, orderId, OperatorAction.CANCEL, reason.reason());
     }
 
     @PostMapping("/{orderId}/retry")
+    @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> retry(
             Caller caller,
             @PathVariable UUID orderId,
@@ -124,6 +127,7 @@ class SagaController {
     }
 
     @PostMapping("/{orderId}/pause")
+    @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> pause(
             Caller caller,
             @PathVariable UUID orderId,
@@ -132,6 +136,7 @@ class SagaController {
     }
 
     @PostMapping("/{orderId}/resume")
+    @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> resume(
             Caller caller,
             @PathVariable UUID orderId,

@@ -13,6 +13,7 @@ import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Pending;
 import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.orchestrator.saga.SagaState;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,7 @@ record SagaView(
     }
 
     /// @param name absent until stock is reserved
+    @Schema(name = "SagaLine")
     record LineView(ProductId productId, int quantity, @Nullable String name) {
 
         static List<LineView> of(Saga saga) {

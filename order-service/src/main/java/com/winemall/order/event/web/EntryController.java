@@ -11,10 +11,12 @@ import com.winemall.order.event.EnterEventHandler;
 import com.winemall.order.event.EventCache;
 import com.winemall.order.event.SaleEvent;
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Grade;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
@@ -62,6 +64,12 @@ class EntryController {
     }
 
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(responseCode = "201", description = "ADMITTED", useReturnTypeSchema = true)
+    @ApiResponse(
+            responseCode = "202",
+            description = "WAITING or QUEUED",
+            useReturnTypeSchema = true)
     ResponseEntity<EntryView> enter(
             Caller caller,
             HttpServletRequest request,

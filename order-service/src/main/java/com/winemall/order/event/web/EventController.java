@@ -6,11 +6,15 @@ import com.winemall.order.event.RunEventHandler;
 import com.winemall.order.event.RunEventHandler.Outcome;
 import com.winemall.order.event.SaleEvents;
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -54,6 +58,10 @@ class EventController {
     }
 
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = EventView.class)))
     ResponseEntity<?> create(
             Caller caller, HttpServletRequest request, @Valid @RequestBody NewEvent body) {
         NewEvent.requireValid(body.plan(), clock.instant());

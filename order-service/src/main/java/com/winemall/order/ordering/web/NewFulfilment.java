@@ -4,6 +4,7 @@ import com.winemall.order.core.Fulfilment;
 import com.winemall.order.core.FulfilmentSettings;
 import com.winemall.order.core.StoreId;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -48,6 +49,7 @@ record NewFulfilment(
         return ProblemException.invalid(field, "must be the id of a store in GET /api/stores");
     }
 
+    @Schema(name = "NewAddress")
     record Address(
             @NotBlank @Size(max = 100) String recipient,
             @NotBlank @Size(max = 40) String phone,

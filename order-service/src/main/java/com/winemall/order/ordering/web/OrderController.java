@@ -13,11 +13,15 @@ import com.winemall.order.ordering.PlaceOrderHandler;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.StoredAnswer;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.messaging.MessageTracing;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -75,6 +79,10 @@ class OrderController {
     /// Accepts an order. The saga then decides in the background; with `Prefer: wait` the answer
     /// waits for its decision.
     @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "202",
+            content = @Content(schema = @Schema(implementation = OrderView.class)))
     ResponseEntity<?> place(
             Caller caller,
             HttpServletRequest request,

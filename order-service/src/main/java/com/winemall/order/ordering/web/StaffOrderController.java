@@ -8,9 +8,14 @@ import com.winemall.order.ordering.Orders;
 import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -31,7 +36,14 @@ class StaffOrderController {
         this.orders = orders;
     }
 
-    @GetMapping
+    /// One operation with [OrderController#own], because OpenAPI has one for each method and path.
+    @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+    @Operation(operationId = "orderList", tags = "Order")
+    @Parameter(
+            name = "scope",
+            in = ParameterIn.QUERY,
+            description = "For staff: all customers' orders. `q` and `text/csv` need it.",
+            schema = @Schema(type = "string", allowableValues = "all"))
     PageOf<OrderView> all(
             @RequestParam(required = false) @Nullable OrderStatus status,
             @RequestParam(required = false) @Nullable @Size(max = 200) String q,

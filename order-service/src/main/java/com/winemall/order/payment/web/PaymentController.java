@@ -18,6 +18,7 @@ import com.winemall.order.ordering.web.OrderView;
 import com.winemall.order.payment.PayOrderHandler;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -88,6 +89,8 @@ class PaymentController {
     /// Pays an order. The answer waits a few seconds for the capture; 202 means that it is still
     /// under way.
     @PostMapping("/api/orders/{id}/payment")
+    @ApiResponse(responseCode = "200", description = "PREPARING", useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "202", description = "Still PAYING", useReturnTypeSchema = true)
     ResponseEntity<OrderView> pay(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentRequest body) {
         var command = new PayOrder(new OrderId(id), caller.id(), new PaymentToken(body.token()));

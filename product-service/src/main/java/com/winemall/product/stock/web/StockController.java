@@ -8,10 +8,14 @@ import com.winemall.product.stock.ReceiveStockHandler;
 import com.winemall.product.stock.web.StockQueries.MovementView;
 import com.winemall.product.stock.web.StockQueries.StockView;
 import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -79,6 +83,10 @@ class StockController {
     }
 
     @PostMapping("/corrections")
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = StockView.class)))
     ResponseEntity<?> correct(
             Caller caller,
             HttpServletRequest request,
@@ -107,6 +115,7 @@ class StockController {
     }
 
     /// @param reference unique for a receipt; the same one again has no effect
+    @Schema(name = "StockReceipt")
     record Receipt(
             @NotNull @Min(1) @Max(1_000_000) Integer quantity,
             @NotBlank @Size(max = 100) String reference) {}

@@ -1,0 +1,7151 @@
+# Generated from the controllers: mvn test -pl deploy/all-in-one -am -Dtest=OpenApiTest -Dwinemall.openapi.write=true
+openapi: 3.1.0
+info:
+  description: "Roles, limits and problem codes: docs/http-api.md"
+  title: WineMall
+  version: "1"
+servers:
+- description: Generated server url
+  url: http://localhost:8080
+security:
+- token: []
+paths:
+  /.well-known/jwks.json:
+    get:
+      operationId: keyPublished
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: {}
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Key
+  /api/audit:
+    get:
+      operationId: shopAuditAudit
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Check"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - ShopAudit
+  /api/audit/latest:
+    get:
+      operationId: shopAuditLatest
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Findings"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - ShopAudit
+  /api/auth/login:
+    post:
+      operationId: authLogin
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Credentials"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TokenPair"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Auth
+  /api/auth/logout:
+    post:
+      operationId: authLogout
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RefreshToken"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Auth
+  /api/auth/password-resets:
+    post:
+      operationId: resetPasswordRequest
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Forgotten"
+        required: true
+      responses:
+        "202":
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - ResetPassword
+    put:
+      operationId: resetPasswordReset
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Reset"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - ResetPassword
+  /api/auth/refresh:
+    post:
+      operationId: authRefresh
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RefreshToken"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TokenPair"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Auth
+  /api/coupon-campaigns:
+    get:
+      operationId: campaignList
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfCampaign"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Campaign
+    post:
+      operationId: campaignCreate
+      parameters:
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateCampaign"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Campaign"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Campaign
+  /api/coupon-campaigns/receipt-keys:
+    get:
+      operationId: campaignReportReceiptKeys
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: {}
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - CampaignReport
+  /api/coupon-campaigns/{campaignId}:
+    get:
+      operationId: campaignOne
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Campaign"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Campaign
+  /api/coupon-campaigns/{campaignId}/admissions:
+    get:
+      operationId: campaignReportAdmissions
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - CampaignReport
+  /api/coupon-campaigns/{campaignId}/audit:
+    get:
+      operationId: campaignReportAudit
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PoolAudit"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - CampaignReport
+  /api/coupon-campaigns/{campaignId}/claims:
+    post:
+      operationId: claimClaim
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimResponse"
+          description: Claimed before
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimResponse"
+          description: ASSIGNED
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimResponse"
+          description: WAITING
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Claim
+  /api/coupon-campaigns/{campaignId}/claims/me:
+    delete:
+      operationId: claimLeave
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Claim
+    get:
+      operationId: claimMine
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimResponse"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Claim
+  /api/coupon-campaigns/{campaignId}/claims/me/receipt:
+    get:
+      operationId: claimReceipt
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Receipt"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Claim
+  /api/coupon-campaigns/{campaignId}/close:
+    post:
+      operationId: campaignClose
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CloseCampaign"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Campaign"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Campaign
+  /api/coupon-campaigns/{campaignId}/issues:
+    post:
+      operationId: campaignIssue
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/IssueCoupons"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Campaign"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Campaign
+  /api/coupon-campaigns/{campaignId}/resume:
+    post:
+      operationId: campaignResume
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Campaign"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Campaign
+  /api/coupon-campaigns/{campaignId}/statistics:
+    get:
+      operationId: campaignReportStatistics
+      parameters:
+      - in: path
+        name: campaignId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PoolStatistics"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - CampaignReport
+  /api/coupons:
+    get:
+      operationId: ownCouponOwn
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfOwnCoupon"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - OwnCoupon
+  /api/coupons/{code}:
+    delete:
+      operationId: giveBackGiveBack
+      parameters:
+      - in: path
+        name: code
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - GiveBack
+  /api/dead-letters:
+    get:
+      operationId: deadLettersSearch
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - in: query
+        name: topic
+        schema:
+          type: string
+      - in: query
+        name: status
+        schema:
+          type: string
+          enum:
+          - WAITING
+          - REDRIVEN
+          - DISCARDED
+      - in: query
+        name: q
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeadLetterPage"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - DeadLetters
+  /api/dead-letters/{id}/discard:
+    post:
+      operationId: deadLettersDiscard
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Discard"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeadLetterView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - DeadLetters
+  /api/dead-letters/{id}/redrive:
+    post:
+      operationId: deadLettersRedrive
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeadLetterView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - DeadLetters
+  /api/events:
+    get:
+      operationId: eventList
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfEventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+    post:
+      operationId: eventCreate
+      parameters:
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewEvent"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+  /api/events/receipt-keys:
+    get:
+      operationId: eventReportReceiptKeys
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: {}
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - EventReport
+  /api/events/{id}:
+    get:
+      operationId: eventOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+    patch:
+      operationId: eventChange
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EventChange"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+  /api/events/{id}/admissions:
+    get:
+      operationId: eventReportAdmissions
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - EventReport
+  /api/events/{id}/audit:
+    get:
+      operationId: eventReportAudit
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AuditView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - EventReport
+  /api/events/{id}/close:
+    post:
+      operationId: eventClose
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+  /api/events/{id}/entries:
+    get:
+      operationId: eventReportEntries
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: outcome
+        required: false
+        schema:
+          type: string
+          enum:
+          - ADMITTED
+          - WAITING
+          - SOLD_OUT
+          - ALREADY_ENTERED
+          - INELIGIBLE
+          - EVENT_NOT_OPEN
+          - EVENT_CLOSED
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfPastEntry"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - EventReport
+    post:
+      operationId: entryEnter
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: header
+        name: Queue-Ticket
+        required: false
+        schema:
+          type: string
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewEntry"
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EntryView"
+          description: ADMITTED
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EntryView"
+          description: WAITING or QUEUED
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Entry
+  /api/events/{id}/entries/me:
+    delete:
+      operationId: entryLeave
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Entry
+    get:
+      operationId: entryMine
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EntryView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Entry
+  /api/events/{id}/holders:
+    get:
+      operationId: eventReportHolders
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfHolder"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - EventReport
+  /api/events/{id}/open:
+    post:
+      operationId: eventOpen
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+  /api/events/{id}/pause:
+    post:
+      operationId: eventPause
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+  /api/events/{id}/resume:
+    post:
+      operationId: eventResume
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
+  /api/events/{id}/statistics:
+    get:
+      operationId: eventReportStatistics
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StatisticsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - EventReport
+  /api/events/{id}/wishes:
+    get:
+      operationId: wishAll
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfWish"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Wish
+  /api/events/{id}/wishes/me:
+    delete:
+      operationId: wishWithdraw
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Wish
+    get:
+      operationId: wishMine
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnWish"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Wish
+    put:
+      operationId: wishWish
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewWish"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnWish"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Wish
+  /api/events/{id}/wishes/{wishId}/grant:
+    post:
+      operationId: wishGrant
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: path
+        name: wishId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewWish"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Wish"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Wish
+  /api/factory/deliveries:
+    post:
+      operationId: deliveryDeliver
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeliveryNotice"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveryNotice"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Delivery
+  /api/fulfilment:
+    get:
+      operationId: fulfilmentOffered
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Offered"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/notifications:
+    get:
+      operationId: notificationList
+      parameters:
+      - in: query
+        name: orderId
+        required: false
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: recipient
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: status
+        required: false
+        schema:
+          type: string
+          enum:
+          - WAITING_FOR_ADDRESS
+          - PENDING
+          - SENDING
+          - SENT
+          - FAILED
+          - IN_DOUBT
+          - WITHDRAWN
+          - SUPPRESSED
+          - RECIPIENT_LEFT
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfMailSummary"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Notification
+  /api/notifications/mine:
+    get:
+      operationId: notificationOwn
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfMailSummary"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Notification
+  /api/notifications/suppressions:
+    get:
+      operationId: suppressionList
+      parameters:
+      - in: query
+        name: address
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: inForce
+        required: false
+        schema:
+          type: boolean
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfSuppression"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Suppression
+  /api/notifications/suppressions/{id}/lift:
+    post:
+      operationId: suppressionLift
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Lift"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Suppression"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Suppression
+  /api/notifications/{id}/resend:
+    post:
+      operationId: notificationResend
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailSummary"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Notification
+  /api/notifications/{id}/text:
+    get:
+      operationId: notificationText
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailText"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Notification
+  /api/orders:
+    get:
+      operationId: orderList
+      parameters:
+      - in: query
+        name: status
+        required: false
+        schema:
+          type: string
+          enum:
+          - PENDING
+          - RESERVED
+          - NOTPAYED
+          - PAYING
+          - PREPARING
+          - SHIPPING
+          - DELIVERED
+          - READY
+          - COLLECTED
+          - STOCK_OUT
+          - TIMEOUT
+          - CANCELLED
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - in: query
+        name: q
+        required: false
+        schema:
+          type: string
+          maxLength: 200
+          minLength: 0
+      - description: "For staff: all customers' orders. `q` and `text/csv` need it."
+        in: query
+        name: scope
+        schema:
+          type: string
+          enum:
+          - all
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfOrderView"
+            text/csv:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Order
+    post:
+      operationId: orderPlace
+      parameters:
+      - in: header
+        name: Prefer
+        required: false
+        schema:
+          type: string
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewOrder"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Order
+  /api/orders/{id}:
+    get:
+      operationId: orderOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Order
+  /api/orders/{id}/cancellation:
+    post:
+      operationId: cancellationCancel
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Cancellation"
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Cancellation
+  /api/orders/{id}/collection:
+    post:
+      operationId: fulfilmentCollect
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/HandOver"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/orders/{id}/delivery:
+    post:
+      operationId: fulfilmentDeliver
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/orders/{id}/fulfilment:
+    put:
+      operationId: fulfilmentChoose
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewFulfilment"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/orders/{id}/payment:
+    post:
+      operationId: paymentPay
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaymentRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: PREPARING
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: Still PAYING
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Payment
+  /api/orders/{id}/payment-extensions:
+    post:
+      operationId: paymentExtensionExtend
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - PaymentExtension
+  /api/orders/{id}/payment-sessions:
+    post:
+      operationId: paymentStart
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Start"
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaymentSession"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Payment
+  /api/orders/{id}/readiness:
+    post:
+      operationId: fulfilmentReady
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Place"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/orders/{id}/refunds:
+    get:
+      operationId: refundRefunds
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: all
+        required: false
+        schema:
+          type: boolean
+          default: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/RefundView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Refund
+    post:
+      operationId: refundRefund
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewRefund"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RefundView"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Refund
+  /api/orders/{id}/shipment:
+    delete:
+      operationId: fulfilmentWithdraw
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+    post:
+      operationId: fulfilmentShip
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewShipment"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/orders/{id}/timeline:
+    get:
+      operationId: timelineTimeline
+      parameters:
+      - in: query
+        name: tokenValue
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: issuedAt
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date-time
+      - in: query
+        name: expiresAt
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date-time
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/TimelineEntry"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Timeline
+  /api/orders/{id}/withdrawals:
+    get:
+      operationId: withdrawalOfOrder
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Withdrawals"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Withdrawal
+    post:
+      operationId: withdrawalRequest
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Bottles"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Withdrawal"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Withdrawal
+  /api/payments/differences:
+    get:
+      operationId: paymentDifferenceList
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfListed"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - PaymentDifference
+  /api/payments/disputes:
+    get:
+      operationId: disputeList
+      parameters:
+      - in: query
+        name: orderId
+        required: false
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfOfOrder"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Dispute
+  /api/payments/disputes/{orderId}/decision:
+    post:
+      operationId: disputeDecide
+      parameters:
+      - in: path
+        name: orderId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Decision"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Dispute
+  /api/payments/notifications:
+    post:
+      operationId: paymentNotificationReceive
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: string
+              format: binary
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - PaymentNotification
+  /api/payments/refunds:
+    get:
+      operationId: openRefundList
+      parameters:
+      - in: query
+        name: state
+        required: false
+        schema:
+          type: string
+          enum:
+          - REQUESTED
+          - ACCEPTED
+          - HELD
+          - FAILED
+          - REFUNDED
+          - SETTLED
+          - CHARGED_BACK
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfRefund"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - OpenRefund
+  /api/payments/refunds/{id}/retry:
+    post:
+      operationId: openRefundRetry
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Refund"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - OpenRefund
+  /api/payments/refunds/{id}/settlement:
+    post:
+      operationId: openRefundSettle
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Settlement"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Refund"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - OpenRefund
+  /api/pickups:
+    get:
+      operationId: fulfilmentUnder
+      parameters:
+      - in: query
+        name: code
+        required: true
+        schema:
+          type: string
+          maxLength: 20
+          minLength: 0
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/products:
+    get:
+      operationId: productSearch
+      parameters:
+      - in: query
+        name: q
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      - in: query
+        name: partial
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: country
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 100
+          minLength: 0
+      - in: query
+        name: type
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+      - in: query
+        name: minPrice
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+          minimum: 0
+      - in: query
+        name: maxPrice
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+          minimum: 0
+      - in: query
+        name: available
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: sort
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FoundProducts"
+            text/csv:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Product
+    post:
+      operationId: productAdd
+      parameters:
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewProduct"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Product"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Product
+  /api/products/countries:
+    get:
+      operationId: termCountries
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Term"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Term
+  /api/products/imports:
+    post:
+      operationId: productFileUpload
+      parameters:
+      - in: query
+        name: dryRun
+        required: false
+        schema:
+          type: boolean
+          default: false
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          text/csv:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Imported"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - ProductFile
+  /api/products/suggestions:
+    get:
+      operationId: termSuggestions
+      parameters:
+      - in: query
+        name: q
+        required: true
+        schema:
+          type: string
+          maxLength: 200
+          minLength: 0
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Suggestions"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Term
+  /api/products/terms:
+    get:
+      operationId: termTerms
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Terms"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Term
+  /api/products/{id}:
+    get:
+      operationId: productOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Product"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Product
+    patch:
+      operationId: productChange
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProductChange"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ChangedProduct"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Product
+  /api/products/{id}/corrections:
+    post:
+      operationId: stockCorrect
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Correction"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StockView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Stock
+  /api/products/{id}/movements:
+    get:
+      operationId: stockMovements
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfMovementView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Stock
+  /api/products/{id}/photo:
+    delete:
+      operationId: photoRemove
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Photo
+    put:
+      operationId: photoReplace
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          image/*:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Photo
+  /api/products/{id}/photo/{hash}:
+    get:
+      operationId: photoOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: path
+        name: hash
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            image/png:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Photo
+  /api/products/{id}/receipts:
+    post:
+      operationId: stockReceive
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StockReceipt"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StockView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Stock
+  /api/products/{id}/restock-subscription:
+    delete:
+      operationId: restockSubscriptionUnsubscribe
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - RestockSubscription
+    get:
+      operationId: restockSubscriptionFind
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestockSubscription"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - RestockSubscription
+    put:
+      operationId: restockSubscriptionSubscribe
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - RestockSubscription
+  /api/products/{id}/stock:
+    get:
+      operationId: stockStock
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StockView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Stock
+  /api/replenishments:
+    get:
+      operationId: replenishmentList
+      parameters:
+      - in: query
+        name: status
+        required: false
+        schema:
+          type: string
+          enum:
+          - OPEN
+          - ORDERED
+          - FULFILLED
+          - FAILED
+      - in: query
+        name: productId
+        required: false
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfReplenishment"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Replenishment
+  /api/restock-subscriptions:
+    get:
+      operationId: restockSubscriptionAll
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/SubscribedProduct"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - RestockSubscription
+  /api/restock-subscriptions/unsubscribe:
+    get:
+      operationId: unsubscribeAsk
+      parameters:
+      - in: query
+        name: token
+        required: false
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            text/html:
+              schema:
+                type: string
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Unsubscribe
+    post:
+      operationId: unsubscribeUnsubscribe
+      parameters:
+      - in: query
+        name: token
+        required: false
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            text/html:
+              schema:
+                type: string
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Unsubscribe
+  /api/sagas:
+    get:
+      operationId: sagaSearch
+      parameters:
+      - in: query
+        name: state
+        required: false
+        schema:
+          type: string
+          enum:
+          - ORDER_PENDING
+          - CHECK_COUPON
+          - CHECK_STOCK
+          - AWAIT_STOCK
+          - APPLY_COUPON
+          - ORDER_COMPLETED
+          - COMMIT_STOCK
+          - ORDER_PAID
+          - ROLLBACK_COMMIT
+          - ROLLBACK_COUPON
+          - ROLLBACK_STOCK
+          - ORDER_CANCELED
+      - in: query
+        name: stuck
+        required: false
+        schema:
+          type: boolean
+      - in: query
+        name: reason
+        required: false
+        schema:
+          type: string
+          enum:
+          - STOCK_OUT
+          - COUPON_REJECTED
+          - PRODUCT_NOT_FOUND
+          - PAYMENT_TIMEOUT
+          - CUSTOMER_REQUEST
+          - OPERATOR
+          - INELIGIBLE
+          - OVERDUE
+          - STOCK_LOST
+          - WAIT_EXPIRED
+      - in: query
+        name: q
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfSagaView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/sagas/summary:
+    get:
+      operationId: sagaSummary
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SagaSummary"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/sagas/{orderId}:
+    get:
+      operationId: sagaFind
+      parameters:
+      - in: path
+        name: orderId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SagaView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/sagas/{orderId}/cancel:
+    post:
+      operationId: sagaCancel
+      parameters:
+      - in: path
+        name: orderId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Reason"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SagaView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/sagas/{orderId}/pause:
+    post:
+      operationId: sagaPause
+      parameters:
+      - in: path
+        name: orderId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Note"
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SagaView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/sagas/{orderId}/preview:
+    get:
+      operationId: sagaPreview
+      parameters:
+      - in: path
+        name: orderId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: action
+        required: true
+        schema:
+          type: string
+          enum:
+          - RETRY
+          - CANCEL
+          - PAUSE
+          - RESUME
+      - in: query
+        name: reason
+        required: false
+        schema:
+          type: string
+          maxLength: 500
+          minLength: 0
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PreviewView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/sagas/{orderId}/resume:
+    post:
+      operationId: sagaResume
+      parameters:
+      - in: path
+        name: orderId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Note"
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SagaView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/sagas/{orderId}/retry:
+    post:
+      operationId: sagaRetry
+      parameters:
+      - in: path
+        name: orderId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Note"
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SagaView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Saga
+  /api/ses/notifications:
+    post:
+      operationId: sesNotificationReceive
+      requestBody:
+        content:
+          '*/*':
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - SesNotification
+  /api/session:
+    delete:
+      operationId: sessionLogout
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Session
+    post:
+      operationId: sessionLogin
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Credentials"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Session
+  /api/session/refresh:
+    post:
+      operationId: sessionRefresh
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Session
+  /api/staff:
+    get:
+      operationId: staffStaff
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfStaffMember"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Staff
+    post:
+      operationId: staffInvite
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Invitation"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StaffMember"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Staff
+  /api/staff/acceptances:
+    post:
+      operationId: staffAccept
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Acceptance"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Staff
+  /api/staff/changes:
+    get:
+      operationId: staffChanges
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfRoleChange"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Staff
+  /api/staff/{id}:
+    delete:
+      operationId: staffRemove
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Staff
+  /api/staff/{id}/second-factor:
+    delete:
+      operationId: secondFactorReset
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - SecondFactor
+  /api/stores:
+    get:
+      operationId: fulfilmentStores
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Store"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Fulfilment
+  /api/users:
+    get:
+      operationId: memberFind
+      parameters:
+      - in: query
+        name: email
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+    post:
+      operationId: memberSignUp
+      parameters:
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SignUp"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+  /api/users/confirmations:
+    post:
+      operationId: memberConfirmEmail
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Confirmation"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+  /api/users/me:
+    delete:
+      operationId: memberLeave
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Leave"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+    get:
+      operationId: memberOwn
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+    patch:
+      operationId: memberUpdate
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpdateProfile"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+  /api/users/me/confirmations:
+    post:
+      operationId: memberSendLinkAgain
+      responses:
+        "202":
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+  /api/users/me/email:
+    post:
+      operationId: memberChangeEmail
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ChangeEmail"
+        required: true
+      responses:
+        "202":
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+  /api/users/me/identification:
+    get:
+      operationId: identificationWindow
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IdentificationWindow"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Identification
+    post:
+      operationId: identificationIdentify
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Identification"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Identification
+  /api/users/me/logins:
+    get:
+      operationId: memberLogins
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Login"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+  /api/users/me/second-factor:
+    delete:
+      operationId: secondFactorRemove
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PasswordAndCode"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - SecondFactor
+    get:
+      operationId: secondFactorState
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/State"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - SecondFactor
+    post:
+      operationId: secondFactorEnrol
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Password"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Enrolment"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - SecondFactor
+  /api/users/me/second-factor/confirmation:
+    post:
+      operationId: secondFactorConfirm
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Code"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecoveryCodes"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - SecondFactor
+  /api/users/{id}:
+    get:
+      operationId: memberOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
+  /api/withdrawals:
+    get:
+      operationId: withdrawalAll
+      parameters:
+      - in: query
+        name: status
+        required: false
+        schema:
+          type: string
+          default: REQUESTED
+          enum:
+          - REQUESTED
+          - REFUNDED
+          - ENDED
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfWithdrawal"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Withdrawal
+  /api/withdrawals/{id}:
+    delete:
+      operationId: withdrawalEnd
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Withdrawal
+  /api/withdrawals/{id}/receipt:
+    post:
+      operationId: withdrawalTakeBack
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WithdrawalReceipt"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Withdrawal"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Withdrawal
+components:
+  responses:
+    Problem:
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+      description: RFC 9457. Switch on `code`.
+  schemas:
+    Acceptance:
+      type: object
+      properties:
+        token:
+          type: string
+          format: password
+      required:
+      - token
+    Action:
+      type: object
+      properties:
+        action:
+          type: string
+          enum:
+          - REDRIVE
+          - DISCARD
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+        error:
+          type: string
+        reason:
+          type: string
+      required:
+      - action
+      - at
+      - by
+    Address:
+      type: object
+      properties:
+        country:
+          type: string
+        line1:
+          type: string
+        line2:
+          type: string
+        phone:
+          type: string
+        postalCode:
+          type: string
+        recipient:
+          type: string
+      required:
+      - country
+      - line1
+      - phone
+      - postalCode
+      - recipient
+    AuditView:
+      type: object
+      properties:
+        database:
+          $ref: "#/components/schemas/Side"
+        drift:
+          type: integer
+          format: int64
+        free:
+          type: integer
+          format: int64
+        held:
+          type: integer
+          format: int64
+        quantity:
+          type: integer
+          format: int64
+        redis:
+          $ref: "#/components/schemas/Side"
+        sold:
+          type: integer
+          format: int64
+        withdrawn:
+          type: integer
+          format: int64
+      required:
+      - database
+      - drift
+      - free
+      - held
+      - quantity
+      - redis
+      - sold
+      - withdrawn
+    Bottles:
+      type: object
+      properties:
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+      required:
+      - productId
+      - quantity
+    Campaign:
+      type: object
+      properties:
+        closedAt:
+          type: string
+          format: date-time
+        createdAt:
+          type: string
+          format: date-time
+        discount:
+          $ref: "#/components/schemas/Discount"
+        id:
+          type: string
+          format: uuid
+        minimumSubtotal:
+          type: integer
+          format: int64
+        name:
+          type: string
+        quantity:
+          type: integer
+          format: int32
+        remaining:
+          type: integer
+          format: int64
+        validFrom:
+          type: string
+          format: date-time
+        validUntil:
+          type: string
+          format: date-time
+        waiting:
+          type: integer
+          format: int64
+      required:
+      - createdAt
+      - discount
+      - id
+      - minimumSubtotal
+      - name
+      - quantity
+      - remaining
+      - validUntil
+      - waiting
+    Cancellation:
+      type: object
+      properties:
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/RequestedLine"
+          maxItems: 20
+          minItems: 1
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+    ChangeEmail:
+      type: object
+      properties:
+        email:
+          type: string
+        password:
+          type: string
+          format: password
+      required:
+      - email
+      - password
+    ChangedCell:
+      type: object
+      properties:
+        field:
+          type: string
+        from:
+          type: string
+        to:
+          type: string
+      required:
+      - field
+    ChangedProduct:
+      type: object
+      properties:
+        abv:
+          type: number
+        advertised:
+          type: boolean
+        available:
+          type: integer
+          format: int32
+        bottleMl:
+          type: integer
+          format: int32
+        country:
+          type: string
+        description:
+          type:
+          - string
+          - "null"
+        descriptionKo:
+          type:
+          - string
+          - "null"
+        forSale:
+          type: boolean
+        grapes:
+          type: array
+          items:
+            type: string
+        id:
+          type: string
+          format: uuid
+        localized:
+          $ref: "#/components/schemas/Localized"
+        lwin:
+          type:
+          - string
+          - "null"
+        name:
+          type: string
+        nameKo:
+          type:
+          - string
+          - "null"
+        nonVintage:
+          type: boolean
+        openOrders:
+          type: array
+          items:
+            type: string
+            format: uuid
+        packSize:
+          type: integer
+          format: int32
+        photo:
+          type:
+          - string
+          - "null"
+        price:
+          type: integer
+          format: int64
+        priceBefore:
+          type:
+          - integer
+          - "null"
+          format: int64
+        producer:
+          type: string
+        producerKo:
+          type:
+          - string
+          - "null"
+        region:
+          type: string
+        type:
+          type: string
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+        vintage:
+          type:
+          - integer
+          - "null"
+          format: int32
+        waiting:
+          type: integer
+          format: int32
+      required:
+      - abv
+      - advertised
+      - available
+      - bottleMl
+      - country
+      - description
+      - descriptionKo
+      - forSale
+      - grapes
+      - id
+      - localized
+      - lwin
+      - name
+      - nameKo
+      - nonVintage
+      - packSize
+      - photo
+      - price
+      - priceBefore
+      - producer
+      - producerKo
+      - region
+      - type
+      - vintage
+      - waiting
+    Check:
+      type: object
+      properties:
+        detail:
+          type: string
+        holds:
+          type: boolean
+        name:
+          type: string
+      required:
+      - detail
+      - holds
+      - name
+    ClaimResponse:
+      type: object
+      properties:
+        couponCode:
+          type: string
+        outcome:
+          type: string
+          enum:
+          - ASSIGNED
+          - WAITING
+        position:
+          type: integer
+          format: int64
+      required:
+      - outcome
+    CloseCampaign:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+          pattern: "\\P{Cc}*"
+        revoke:
+          type: boolean
+      required:
+      - reason
+    Code:
+      type: object
+      properties:
+        code:
+          type: string
+          format: password
+      required:
+      - code
+    Confirmation:
+      type: object
+      properties:
+        token:
+          type: string
+          format: password
+      required:
+      - token
+    Correction:
+      type: object
+      properties:
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: -1000000
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+      required:
+      - quantity
+      - reason
+    CreateCampaign:
+      type: object
+      properties:
+        discount:
+          $ref: "#/components/schemas/Discount"
+        minimumSubtotal:
+          type: integer
+          format: int64
+          minimum: 0
+        name:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: "\\P{Cc}*"
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+        validFrom:
+          type: string
+          format: date-time
+        validUntil:
+          type: string
+          format: date-time
+      required:
+      - discount
+      - name
+      - quantity
+      - validUntil
+    Credentials:
+      type: object
+      properties:
+        code:
+          type: string
+          format: password
+        email:
+          type: string
+          maxLength: 254
+          minLength: 1
+        password:
+          type: string
+          format: password
+      required:
+      - email
+      - password
+    DeadLetterPage:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeadLetterView"
+        page:
+          $ref: "#/components/schemas/Page"
+        unavailable:
+          type: array
+          items:
+            type: string
+      required:
+      - content
+      - page
+      - unavailable
+    DeadLetterView:
+      type: object
+      properties:
+        actions:
+          type: array
+          items:
+            $ref: "#/components/schemas/Action"
+        at:
+          type: string
+          format: date-time
+        attempts:
+          type: integer
+          format: int32
+        consumer:
+          type: string
+        error:
+          type: string
+        id:
+          type: string
+          format: uuid
+        key:
+          type: string
+        messageId:
+          type: string
+        payload:
+          type: string
+        service:
+          type: string
+        status:
+          type: string
+          enum:
+          - WAITING
+          - REDRIVEN
+          - DISCARDED
+        topic:
+          type: string
+        type:
+          type: string
+      required:
+      - actions
+      - at
+      - attempts
+      - consumer
+      - error
+      - id
+      - service
+      - status
+      - topic
+    Decision:
+      type: object
+      properties:
+        status:
+          type: string
+          enum:
+          - OPEN
+          - LOST
+          - CLOSED
+      required:
+      - status
+    DeliveryNotice:
+      type: object
+      properties:
+        deliveryId:
+          type: string
+          maxLength: 200
+          minLength: 0
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+      required:
+      - deliveryId
+      - productId
+      - quantity
+    Discard:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+      required:
+      - reason
+    Discount:
+      type: object
+      properties:
+        max:
+          type: integer
+          format: int64
+          minimum: 1
+        type:
+          type: string
+          enum:
+          - AMOUNT
+          - PERCENT
+        value:
+          type: integer
+          format: int64
+          minimum: 1
+      required:
+      - type
+      - value
+    Enrolment:
+      type: object
+      properties:
+        qrCode:
+          type: string
+        secret:
+          type: string
+        uri:
+          type: string
+      required:
+      - qrCode
+      - secret
+      - uri
+    EntryView:
+      type: object
+      properties:
+        number:
+          type: integer
+          format: int64
+        orderId:
+          type: string
+          format: uuid
+        outcome:
+          type: string
+          enum:
+          - ADMITTED
+          - WAITING
+          - QUEUED
+        position:
+          type: integer
+          format: int64
+        receipt:
+          type: string
+        retryAfter:
+          type: integer
+          format: int64
+        ticket:
+          type: string
+      required:
+      - outcome
+    EventChange:
+      type: object
+      properties:
+        arrivalsPerSecond:
+          type:
+          - integer
+          - "null"
+          format: int32
+        endsAt:
+          type: string
+          format: date-time
+        name:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: "\\P{Cc}*[^\\s\\p{Cc}]\\P{Cc}*"
+        perCustomer:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+        price:
+          type:
+          - integer
+          - "null"
+          format: int64
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+        startsAt:
+          type: string
+          format: date-time
+        tiers:
+          type:
+          - array
+          - "null"
+          items:
+            $ref: "#/components/schemas/Tier"
+        waitingLine:
+          type: boolean
+    EventView:
+      type: object
+      properties:
+        arrivalsPerSecond:
+          type: integer
+          format: int32
+        available:
+          type: integer
+          format: int32
+        endsAt:
+          type: string
+          format: date-time
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        now:
+          type: string
+          format: date-time
+        perCustomer:
+          type: integer
+          format: int32
+        price:
+          type:
+          - integer
+          - "null"
+          format: int64
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        reason:
+          type: string
+        remaining:
+          type: integer
+          format: int64
+        startsAt:
+          type: string
+          format: date-time
+        status:
+          type: string
+          enum:
+          - SCHEDULED
+          - OPEN
+          - SOLD_OUT
+          - PAUSED
+          - CLOSED
+        tiers:
+          type: array
+          items:
+            $ref: "#/components/schemas/Tier"
+        waiting:
+          type: integer
+          format: int64
+        waitingLine:
+          type: boolean
+      required:
+      - endsAt
+      - id
+      - name
+      - now
+      - perCustomer
+      - price
+      - productId
+      - quantity
+      - remaining
+      - startsAt
+      - status
+      - waiting
+      - waitingLine
+    Findings:
+      type: object
+      properties:
+        checks:
+          type: array
+          items:
+            $ref: "#/components/schemas/Check"
+        ranAt:
+          type: string
+          format: date-time
+      required:
+      - checks
+    Forgotten:
+      type: object
+      properties:
+        email:
+          type: string
+      required:
+      - email
+    FoundProducts:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Product"
+        match:
+          type: string
+          enum:
+          - EXACT
+          - NEAR
+          - PARTIAL
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    Fulfilment:
+      type: object
+      properties:
+        address:
+          $ref: "#/components/schemas/Address"
+        storeId:
+          type: string
+          format: uuid
+        type:
+          type: string
+          enum:
+          - PICKUP
+          - DELIVERY
+      required:
+      - type
+    HandOver:
+      type: object
+      properties:
+        code:
+          type: string
+          maxLength: 20
+          minLength: 0
+        identityChecked:
+          type: boolean
+      required:
+      - code
+      - identityChecked
+    Holder:
+      type: object
+      properties:
+        customerId:
+          type: string
+          format: uuid
+        number:
+          type: integer
+          format: int64
+        orderId:
+          type: string
+          format: uuid
+        orderStatus:
+          type: string
+        paymentDueAt:
+          type: string
+          format: date-time
+        quantity:
+          type: integer
+          format: int32
+        since:
+          type: string
+          format: date-time
+      required:
+      - customerId
+      - number
+      - orderId
+      - orderStatus
+      - quantity
+      - since
+    Identification:
+      type: object
+      properties:
+        token:
+          type: string
+          format: password
+      required:
+      - token
+    IdentificationWindow:
+      type: object
+      properties:
+        parameters:
+          type: object
+          additionalProperties:
+            type: string
+      required:
+      - parameters
+    Imported:
+      type: object
+      properties:
+        changed:
+          type: integer
+          format: int32
+        created:
+          type: integer
+          format: int32
+        rows:
+          type: array
+          items:
+            $ref: "#/components/schemas/ImportedRow"
+        unchanged:
+          type: integer
+          format: int32
+      required:
+      - changed
+      - created
+      - rows
+      - unchanged
+    ImportedRow:
+      type: object
+      properties:
+        changes:
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangedCell"
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        row:
+          type: integer
+          format: int32
+      required:
+      - name
+      - row
+    Invitation:
+      type: object
+      properties:
+        email:
+          type: string
+        role:
+          type: string
+          enum:
+          - CUSTOMER
+          - CELLAR
+          - SUPPORT
+          - ADMIN
+      required:
+      - email
+      - role
+    IssueCoupons:
+      type: object
+      properties:
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+      required:
+      - quantity
+    Leave:
+      type: object
+      properties:
+        password:
+          type: string
+          format: password
+      required:
+      - password
+    Lift:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+      required:
+      - reason
+    Line:
+      type: object
+      properties:
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+        shownPrice:
+          type: integer
+          format: int64
+          minimum: 0
+      required:
+      - productId
+      - quantity
+    LineView:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        discount:
+          type: integer
+          format: int64
+        name:
+          type: string
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        shownPrice:
+          type: integer
+          format: int64
+        unitPrice:
+          type: integer
+          format: int64
+      required:
+      - amount
+      - discount
+      - productId
+      - quantity
+      - unitPrice
+    Listed:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        foundAt:
+          type: string
+          format: date-time
+        id:
+          type: string
+          format: uuid
+        kind:
+          type: string
+          enum:
+          - UNKNOWN_HERE
+          - MONEY_MISSING
+          - MONEY_RETURNED
+          - MONEY_LEFT
+          - AMOUNT_DIFFERS
+          - CURRENCY_DIFFERS
+        providerAmount:
+          type: integer
+          format: int64
+        providerStatus:
+          type: string
+          enum:
+          - NONE
+          - AUTHORIZED
+          - CAPTURED
+          - RETURNED
+        status:
+          type: string
+          enum:
+          - AUTHORIZING
+          - FAILED
+          - AUTHORIZED
+          - CAPTURING
+          - CAPTURED
+          - RETURNING
+          - RETURNED
+      required:
+      - amount
+      - foundAt
+      - id
+      - kind
+      - providerAmount
+      - providerStatus
+    Localized:
+      type: object
+      properties:
+        en:
+          $ref: "#/components/schemas/Names"
+        ko:
+          $ref: "#/components/schemas/Names"
+      required:
+      - en
+      - ko
+    LocalizedText:
+      type: object
+      properties:
+        en:
+          type: string
+        ko:
+          type: string
+      required:
+      - en
+      - ko
+    LogView:
+      type: object
+      properties:
+        actor:
+          type: string
+        at:
+          type: string
+          format: date-time
+        attempt:
+          type: integer
+          format: int32
+        commandId:
+          type: string
+        direction:
+          type: string
+          enum:
+          - FORWARD
+          - COMPENSATE
+        kind:
+          type: string
+          enum:
+          - PLACED
+          - COMMAND
+          - RESENT
+          - REPLY
+          - STALE_REPLY
+          - OVERDUE
+          - OPERATOR
+          - ORDER
+          - OUTCOME
+        message:
+          $ref: "#/components/schemas/Message"
+        messageType:
+          type: string
+        note:
+          type: string
+        reason:
+          type: string
+          enum:
+          - STOCK_OUT
+          - COUPON_REJECTED
+          - PRODUCT_NOT_FOUND
+          - PAYMENT_TIMEOUT
+          - CUSTOMER_REQUEST
+          - OPERATOR
+          - INELIGIBLE
+          - OVERDUE
+          - STOCK_LOST
+          - WAIT_EXPIRED
+        state:
+          type: string
+          enum:
+          - ORDER_PENDING
+          - CHECK_COUPON
+          - CHECK_STOCK
+          - AWAIT_STOCK
+          - APPLY_COUPON
+          - ORDER_COMPLETED
+          - COMMIT_STOCK
+          - ORDER_PAID
+          - ROLLBACK_COMMIT
+          - ROLLBACK_COUPON
+          - ROLLBACK_STOCK
+          - ORDER_CANCELED
+        step:
+          type: string
+      required:
+      - at
+      - kind
+      - state
+    Login:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        endedAt:
+          type: string
+          format: date-time
+      required:
+      - at
+    MailSummary:
+      type: object
+      properties:
+        attempts:
+          type: integer
+          format: int32
+        cause:
+          type: string
+        createdAt:
+          type: string
+          format: date-time
+        id:
+          type: string
+          format: uuid
+        kind:
+          type: string
+        language:
+          type: string
+        lastError:
+          type: string
+        recipient:
+          type: string
+        sentAt:
+          type: string
+          format: date-time
+        status:
+          type: string
+          enum:
+          - WAITING_FOR_ADDRESS
+          - PENDING
+          - SENDING
+          - SENT
+          - FAILED
+          - IN_DOUBT
+          - WITHDRAWN
+          - SUPPRESSED
+          - RECIPIENT_LEFT
+        subject:
+          type: string
+      required:
+      - attempts
+      - cause
+      - createdAt
+      - id
+      - kind
+      - status
+    MailText:
+      type: object
+      properties:
+        text:
+          type: string
+      required:
+      - text
+    Message: {}
+    MessageView:
+      type: object
+      properties:
+        message:
+          $ref: "#/components/schemas/Message"
+        messageId:
+          type: string
+        messageType:
+          type: string
+        topic:
+          type: string
+      required:
+      - message
+      - messageId
+      - messageType
+      - topic
+    Minute:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        cancelled:
+          type: integer
+          format: int64
+        notPaidInTime:
+          type: integer
+          format: int64
+        outOfStock:
+          type: integer
+          format: int64
+        paid:
+          type: integer
+          format: int64
+      required:
+      - at
+      - cancelled
+      - notPaidInTime
+      - outOfStock
+      - paid
+    MovementView:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        id:
+          type: integer
+          format: int64
+        kind:
+          type: string
+          enum:
+          - INITIAL
+          - RECEIVED
+          - SOLD
+          - RETURNED
+          - CORRECTED
+        quantity:
+          type: integer
+          format: int32
+        reason:
+          type: string
+        reference:
+          type: string
+      required:
+      - at
+      - id
+      - kind
+      - quantity
+      - reference
+    Names:
+      type: object
+      properties:
+        country:
+          type: string
+        grapes:
+          type: array
+          items:
+            type: string
+        region:
+          type: string
+      required:
+      - country
+      - grapes
+      - region
+    NewAddress:
+      type: object
+      properties:
+        country:
+          type: string
+          pattern: "[A-Z]{2}"
+        line1:
+          type: string
+          maxLength: 200
+          minLength: 0
+        line2:
+          type: string
+          maxLength: 200
+          minLength: 0
+        phone:
+          type: string
+          maxLength: 40
+          minLength: 0
+        postalCode:
+          type: string
+          maxLength: 20
+          minLength: 0
+        recipient:
+          type: string
+          maxLength: 100
+          minLength: 0
+      required:
+      - country
+      - line1
+      - phone
+      - postalCode
+      - recipient
+    NewEntry:
+      type: object
+      properties:
+        quantity:
+          type: integer
+          format: int32
+          minimum: 1
+    NewEvent:
+      type: object
+      properties:
+        arrivalsPerSecond:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 0
+        endsAt:
+          type: string
+          format: date-time
+        name:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: "\\P{Cc}*"
+        perCustomer:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+        price:
+          type: integer
+          format: int64
+          maximum: 1000000000000
+          minimum: 1
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+        startsAt:
+          type: string
+          format: date-time
+        tiers:
+          type: array
+          items:
+            $ref: "#/components/schemas/Tier"
+          maxItems: 10
+          minItems: 0
+        waitingLine:
+          type: boolean
+      required:
+      - endsAt
+      - name
+      - productId
+      - quantity
+      - startsAt
+    NewFulfilment:
+      type: object
+      properties:
+        address:
+          $ref: "#/components/schemas/NewAddress"
+        storeId:
+          type: string
+          format: uuid
+        type:
+          type: string
+          enum:
+          - PICKUP
+          - DELIVERY
+      required:
+      - type
+    NewOrder:
+      type: object
+      properties:
+        couponCode:
+          type: string
+          maxLength: 64
+          minLength: 1
+        fulfilment:
+          $ref: "#/components/schemas/NewFulfilment"
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/Line"
+          maxItems: 20
+          minItems: 1
+        termsVersion:
+          type: string
+          maxLength: 40
+          minLength: 1
+        whenOutOfStock:
+          type: string
+          enum:
+          - CANCEL
+          - RESERVE
+      required:
+      - lines
+    NewProduct:
+      type: object
+      properties:
+        abv:
+          type: number
+          maximum: 60
+          minimum: 0
+        adManagerEmail:
+          type: string
+          format: email
+          maxLength: 254
+          minLength: 0
+        advertised:
+          type: boolean
+        bottleMl:
+          type: integer
+          format: int32
+          maximum: 30000
+          minimum: 20
+        country:
+          type: string
+          maxLength: 100
+          minLength: 0
+        description:
+          type: string
+          maxLength: 4000
+          minLength: 0
+        descriptionKo:
+          type: string
+          maxLength: 4000
+          minLength: 0
+        grapes:
+          type: array
+          items:
+            type: string
+            maxLength: 60
+            minLength: 0
+          maxItems: 20
+          minItems: 1
+        initialStock:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 0
+        lwin:
+          type: string
+          pattern: "\\d{7}|\\d{11}|\\d{16}|\\d{18}"
+        name:
+          type: string
+          maxLength: 200
+          minLength: 0
+        nameKo:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: (?s).*\S.*
+        nonVintage:
+          type: boolean
+        packSize:
+          type: integer
+          format: int32
+          maximum: 99
+          minimum: 1
+        price:
+          type: integer
+          format: int64
+          maximum: 1000000000
+          minimum: 1
+        producer:
+          type: string
+          maxLength: 200
+          minLength: 0
+        producerKo:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: (?s).*\S.*
+        region:
+          type: string
+          maxLength: 100
+          minLength: 0
+        reorderPoint:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 0
+        reorderQuantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+        stockManagerEmail:
+          type: string
+          format: email
+          maxLength: 254
+          minLength: 0
+        type:
+          type: string
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+        vintage:
+          type: integer
+          format: int32
+          maximum: 2100
+          minimum: 1800
+      required:
+      - abv
+      - country
+      - grapes
+      - initialStock
+      - name
+      - price
+      - producer
+      - region
+      - type
+    NewRefund:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+          minimum: 1
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/RequestedLine"
+          maxItems: 20
+          minItems: 1
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+        restock:
+          type: boolean
+      required:
+      - reason
+      - restock
+    NewShipment:
+      type: object
+      properties:
+        carrier:
+          type: string
+          maxLength: 100
+          minLength: 0
+        trackingNumber:
+          type: string
+          maxLength: 100
+          minLength: 0
+      required:
+      - carrier
+      - trackingNumber
+    NewWish:
+      type: object
+      properties:
+        quantity:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+      required:
+      - quantity
+    Note:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+    OfOrder:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        id:
+          type: string
+        openedAt:
+          type: string
+          format: date-time
+        orderId:
+          type: string
+          format: uuid
+        reason:
+          type: string
+        respondBy:
+          type: string
+          format: date-time
+        status:
+          type: string
+          enum:
+          - OPEN
+          - LOST
+          - CLOSED
+      required:
+      - amount
+      - id
+      - openedAt
+      - orderId
+      - reason
+      - status
+    Offered:
+      type: object
+      properties:
+        delivery:
+          type: boolean
+        deliveryCost:
+          type: integer
+          format: int64
+        deliveryFreeFrom:
+          type: integer
+          format: int64
+        pickup:
+          type: boolean
+      required:
+      - delivery
+      - deliveryCost
+      - pickup
+    Open:
+      type: object
+      properties:
+        sagas:
+          type: integer
+          format: int64
+        state:
+          type: string
+          enum:
+          - ORDER_PENDING
+          - CHECK_COUPON
+          - CHECK_STOCK
+          - AWAIT_STOCK
+          - APPLY_COUPON
+          - ORDER_COMPLETED
+          - COMMIT_STOCK
+          - ORDER_PAID
+          - ROLLBACK_COMMIT
+          - ROLLBACK_COUPON
+          - ROLLBACK_STOCK
+          - ORDER_CANCELED
+        stuck:
+          type: integer
+          format: int64
+      required:
+      - sagas
+      - state
+      - stuck
+    OrderView:
+      type: object
+      properties:
+        couponCode:
+          type: string
+        customerId:
+          type: string
+          format: uuid
+        deliveryCost:
+          type: integer
+          format: int64
+        discount:
+          type: integer
+          format: int64
+        eventId:
+          type: string
+          format: uuid
+        fulfilment:
+          $ref: "#/components/schemas/Fulfilment"
+        hold:
+          type: string
+          enum:
+          - TEST_PAYMENT
+          - DISPUTE
+          - CHARGEBACK
+        id:
+          type: string
+          format: uuid
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/LineView"
+        paymentDueAt:
+          type: string
+          format: date-time
+        pickup:
+          $ref: "#/components/schemas/PickupView"
+        pickupCode:
+          type: string
+        placedAt:
+          type: string
+          format: date-time
+        position:
+          type: integer
+          format: int32
+        reason:
+          type: string
+          enum:
+          - STOCK_OUT
+          - COUPON_REJECTED
+          - PRODUCT_NOT_FOUND
+          - PAYMENT_TIMEOUT
+          - CUSTOMER_REQUEST
+          - OPERATOR
+          - INELIGIBLE
+          - OVERDUE
+          - STOCK_LOST
+          - WAIT_EXPIRED
+        shipment:
+          $ref: "#/components/schemas/Shipment"
+        status:
+          type: string
+          enum:
+          - PENDING
+          - RESERVED
+          - NOTPAYED
+          - PAYING
+          - PREPARING
+          - SHIPPING
+          - DELIVERED
+          - READY
+          - COLLECTED
+          - STOCK_OUT
+          - TIMEOUT
+          - CANCELLED
+        subtotal:
+          type: integer
+          format: int64
+        termsVersion:
+          type: string
+        total:
+          type: integer
+          format: int64
+        updatedAt:
+          type: string
+          format: date-time
+      required:
+      - deliveryCost
+      - discount
+      - id
+      - lines
+      - placedAt
+      - status
+      - subtotal
+      - total
+      - updatedAt
+    OwnCoupon:
+      type: object
+      properties:
+        campaignId:
+          type: string
+          format: uuid
+        code:
+          type: string
+        discount:
+          $ref: "#/components/schemas/Discount"
+        minimumSubtotal:
+          type: integer
+          format: int64
+        used:
+          type: boolean
+        usedByOrder:
+          type: string
+          format: uuid
+        validFrom:
+          type: string
+          format: date-time
+        validUntil:
+          type: string
+          format: date-time
+      required:
+      - campaignId
+      - code
+      - discount
+      - minimumSubtotal
+      - used
+      - validUntil
+    OwnWish:
+      type: object
+      properties:
+        granted:
+          type: integer
+          format: int32
+        orderId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+      required:
+      - quantity
+    Page:
+      type: object
+      properties:
+        number:
+          type: integer
+          format: int32
+        size:
+          type: integer
+          format: int32
+        totalElements:
+          type: integer
+          format: int64
+        totalPages:
+          type: integer
+          format: int64
+      required:
+      - number
+      - size
+      - totalElements
+      - totalPages
+    PageOfCampaign:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Campaign"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfEventView:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/EventView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfHolder:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Holder"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfListed:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Listed"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfMailSummary:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/MailSummary"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfMovementView:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/MovementView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfOfOrder:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/OfOrder"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfOrderView:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/OrderView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfOwnCoupon:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/OwnCoupon"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfPastEntry:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/PastEntry"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfRefund:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Refund"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfReplenishment:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Replenishment"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfRoleChange:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/RoleChange"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfSagaView:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/SagaView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfStaffMember:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/StaffMember"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfSuppression:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Suppression"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfWish:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Wish"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfWithdrawal:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Withdrawal"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    Password:
+      type: object
+      properties:
+        password:
+          type: string
+          format: password
+      required:
+      - password
+    PasswordAndCode:
+      type: object
+      properties:
+        code:
+          type: string
+          format: password
+        password:
+          type: string
+          format: password
+      required:
+      - code
+      - password
+    PastEntry:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        customerId:
+          type: string
+          format: uuid
+        id:
+          type: string
+          format: uuid
+        number:
+          type: integer
+          format: int64
+        orderId:
+          type: string
+          format: uuid
+        outcome:
+          type: string
+      required:
+      - at
+      - customerId
+      - id
+      - outcome
+    PaymentRequest:
+      type: object
+      properties:
+        method:
+          type: string
+          enum:
+          - CARD
+        token:
+          type: string
+          maxLength: 2000
+          minLength: 0
+      required:
+      - method
+      - token
+    PaymentSession:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        parameters:
+          type: object
+          additionalProperties:
+            type: string
+        url:
+          type: string
+          format: uri
+      required:
+      - amount
+      - url
+    Pending:
+      type: object
+      properties:
+        attempts:
+          type: integer
+          format: int32
+        commandId:
+          type: string
+        direction:
+          type: string
+          enum:
+          - FORWARD
+          - COMPENSATE
+        step:
+          type: string
+      required:
+      - attempts
+      - commandId
+      - direction
+      - step
+    PickupView:
+      type: object
+      properties:
+        collectBy:
+          type: string
+          format: date-time
+        collectedAt:
+          type: string
+          format: date-time
+        handedOverBy:
+          type: string
+        storeId:
+          type: string
+          format: uuid
+      required:
+      - collectBy
+      - storeId
+    Place:
+      type: object
+      properties:
+        storeId:
+          type: string
+          format: uuid
+    PoolAudit:
+      type: object
+      properties:
+        database:
+          $ref: "#/components/schemas/Side"
+        drift:
+          type: integer
+          format: int64
+        poolId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int64
+        redis:
+          $ref: "#/components/schemas/Side"
+      required:
+      - database
+      - drift
+      - poolId
+      - quantity
+      - redis
+    PoolSecond:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        counts:
+          type: object
+          additionalProperties:
+            type: integer
+            format: int64
+      required:
+      - at
+      - counts
+    PoolStatistics:
+      type: object
+      properties:
+        series:
+          type: array
+          items:
+            $ref: "#/components/schemas/PoolSecond"
+        totals:
+          type: object
+          additionalProperties:
+            type: integer
+            format: int64
+      required:
+      - series
+      - totals
+    PreviewView:
+      type: object
+      properties:
+        action:
+          type: string
+          enum:
+          - RETRY
+          - CANCEL
+          - PAUSE
+          - RESUME
+        orderId:
+          type: string
+          format: uuid
+        paused:
+          type: boolean
+        pendingCommand:
+          $ref: "#/components/schemas/Pending"
+        reason:
+          type: string
+          enum:
+          - STOCK_OUT
+          - COUPON_REJECTED
+          - PRODUCT_NOT_FOUND
+          - PAYMENT_TIMEOUT
+          - CUSTOMER_REQUEST
+          - OPERATOR
+          - INELIGIBLE
+          - OVERDUE
+          - STOCK_LOST
+          - WAIT_EXPIRED
+        sends:
+          type: array
+          items:
+            $ref: "#/components/schemas/MessageView"
+        state:
+          type: string
+          enum:
+          - ORDER_PENDING
+          - CHECK_COUPON
+          - CHECK_STOCK
+          - AWAIT_STOCK
+          - APPLY_COUPON
+          - ORDER_COMPLETED
+          - COMMIT_STOCK
+          - ORDER_PAID
+          - ROLLBACK_COMMIT
+          - ROLLBACK_COUPON
+          - ROLLBACK_STOCK
+          - ORDER_CANCELED
+        undoesThen:
+          type: array
+          items:
+            type: string
+        version:
+          type: integer
+          format: int64
+      required:
+      - action
+      - orderId
+      - paused
+      - sends
+      - state
+      - undoesThen
+      - version
+    Problem:
+      type: object
+      properties:
+        code:
+          type: string
+        detail:
+          type: string
+        errors:
+          type: array
+          items:
+            type: object
+            properties:
+              field:
+                type: string
+              message:
+                type: string
+        instance:
+          type: string
+        status:
+          type: integer
+        title:
+          type: string
+        type:
+          type: string
+      required:
+      - code
+      - status
+    Product:
+      type: object
+      properties:
+        abv:
+          type: number
+        advertised:
+          type: boolean
+        available:
+          type: integer
+          format: int32
+        bottleMl:
+          type: integer
+          format: int32
+        country:
+          type: string
+        description:
+          type:
+          - string
+          - "null"
+        descriptionKo:
+          type:
+          - string
+          - "null"
+        forSale:
+          type: boolean
+        grapes:
+          type: array
+          items:
+            type: string
+        id:
+          type: string
+          format: uuid
+        localized:
+          $ref: "#/components/schemas/Localized"
+        lwin:
+          type:
+          - string
+          - "null"
+        name:
+          type: string
+        nameKo:
+          type:
+          - string
+          - "null"
+        nonVintage:
+          type: boolean
+        packSize:
+          type: integer
+          format: int32
+        photo:
+          type:
+          - string
+          - "null"
+        price:
+          type: integer
+          format: int64
+        priceBefore:
+          type:
+          - integer
+          - "null"
+          format: int64
+        producer:
+          type: string
+        producerKo:
+          type:
+          - string
+          - "null"
+        region:
+          type: string
+        type:
+          type: string
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+        vintage:
+          type:
+          - integer
+          - "null"
+          format: int32
+        waiting:
+          type: integer
+          format: int32
+      required:
+      - abv
+      - advertised
+      - available
+      - bottleMl
+      - country
+      - description
+      - descriptionKo
+      - forSale
+      - grapes
+      - id
+      - localized
+      - lwin
+      - name
+      - nameKo
+      - nonVintage
+      - packSize
+      - photo
+      - price
+      - priceBefore
+      - producer
+      - producerKo
+      - region
+      - type
+      - vintage
+      - waiting
+    ProductChange:
+      type: object
+      properties:
+        abv:
+          type: number
+          maximum: 60
+          minimum: 0
+        adManagerEmail:
+          type:
+          - string
+          - "null"
+        advertised:
+          type: boolean
+        bottleMl:
+          type: integer
+          format: int32
+          maximum: 30000
+          minimum: 20
+        country:
+          type: string
+          maxLength: 100
+          minLength: 0
+          pattern: (?s).*\S.*
+        description:
+          type:
+          - string
+          - "null"
+        descriptionKo:
+          type:
+          - string
+          - "null"
+        forSale:
+          type: boolean
+        grapes:
+          type: array
+          items:
+            type: string
+            maxLength: 60
+            minLength: 0
+            pattern: (?s).*\S.*
+          maxItems: 20
+          minItems: 1
+        lwin:
+          type:
+          - string
+          - "null"
+        name:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: (?s).*\S.*
+        nameKo:
+          type:
+          - string
+          - "null"
+        nonVintage:
+          type: boolean
+        packSize:
+          type: integer
+          format: int32
+          maximum: 99
+          minimum: 1
+        price:
+          type: integer
+          format: int64
+          maximum: 1000000000
+          minimum: 1
+        producer:
+          type: string
+          maxLength: 200
+          minLength: 0
+          pattern: (?s).*\S.*
+        producerKo:
+          type:
+          - string
+          - "null"
+        region:
+          type: string
+          maxLength: 100
+          minLength: 0
+          pattern: (?s).*\S.*
+        reorderPoint:
+          type:
+          - integer
+          - "null"
+          format: int32
+        reorderQuantity:
+          type:
+          - integer
+          - "null"
+          format: int32
+        stockManagerEmail:
+          type:
+          - string
+          - "null"
+        type:
+          type: string
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+        vintage:
+          type:
+          - integer
+          - "null"
+          format: int32
+    Profile:
+      type: object
+      properties:
+        adult:
+          type: boolean
+        createdAt:
+          type: string
+          format: date-time
+        email:
+          type: string
+        emailConfirmed:
+          type: boolean
+        grade:
+          type: string
+          enum:
+          - STANDARD
+          - VIP
+        id:
+          type: string
+          format: uuid
+        locale:
+          type: string
+          enum:
+          - ko
+          - en
+        name:
+          type: string
+        role:
+          type: string
+          enum:
+          - CUSTOMER
+          - CELLAR
+          - SUPPORT
+          - ADMIN
+      required:
+      - adult
+      - createdAt
+      - email
+      - emailConfirmed
+      - grade
+      - id
+      - locale
+      - name
+      - role
+    Reason:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 0
+      required:
+      - reason
+    Receipt:
+      type: object
+      properties:
+        receipt:
+          type: string
+      required:
+      - receipt
+    RecoveryCodes:
+      type: object
+      properties:
+        recoveryCodes:
+          type: array
+          items:
+            type: string
+      required:
+      - recoveryCodes
+    RefreshToken:
+      type: object
+      properties:
+        refreshToken:
+          type: string
+          format: password
+      required:
+      - refreshToken
+    Refund:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        attempt:
+          type: integer
+          format: int32
+        dueAt:
+          type: string
+          format: date-time
+        error:
+          type: string
+        id:
+          type: string
+          format: uuid
+        orderId:
+          type: string
+          format: uuid
+        requestedAt:
+          type: string
+          format: date-time
+        settledBy:
+          type: string
+        settlement:
+          type: string
+        since:
+          type: string
+          format: date-time
+        state:
+          type: string
+          enum:
+          - REQUESTED
+          - ACCEPTED
+          - HELD
+          - FAILED
+          - REFUNDED
+          - SETTLED
+          - CHARGED_BACK
+      required:
+      - amount
+      - attempt
+      - id
+      - orderId
+      - requestedAt
+      - since
+      - state
+    RefundLine:
+      type: object
+      properties:
+        name:
+          type: string
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+      required:
+      - productId
+      - quantity
+    RefundView:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        id:
+          type: string
+          format: uuid
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/RefundLine"
+        reason:
+          type: string
+        refundedAt:
+          type: string
+          format: date-time
+        requestedAt:
+          type: string
+          format: date-time
+        settlement:
+          type: string
+        state:
+          type: string
+          enum:
+          - REQUESTED
+          - ACCEPTED
+          - HELD
+          - FAILED
+          - REFUNDED
+          - SETTLED
+          - CHARGED_BACK
+        status:
+          type: string
+          enum:
+          - PENDING
+          - REFUNDED
+      required:
+      - amount
+      - id
+      - lines
+      - requestedAt
+      - state
+      - status
+    Replenishment:
+      type: object
+      properties:
+        attempts:
+          type: integer
+          format: int32
+        createdAt:
+          type: string
+          format: date-time
+        id:
+          type: string
+          format: uuid
+        lastError:
+          type: string
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        status:
+          type: string
+          enum:
+          - OPEN
+          - ORDERED
+          - FULFILLED
+          - FAILED
+        updatedAt:
+          type: string
+          format: date-time
+      required:
+      - attempts
+      - createdAt
+      - id
+      - productId
+      - quantity
+      - status
+      - updatedAt
+    RequestedLine:
+      type: object
+      properties:
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+      required:
+      - productId
+      - quantity
+    Reset:
+      type: object
+      properties:
+        password:
+          type: string
+          format: password
+        token:
+          type: string
+          format: password
+      required:
+      - password
+      - token
+    RestockSubscription:
+      type: object
+      properties:
+        subscribed:
+          type: boolean
+      required:
+      - subscribed
+    RoleChange:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        changedBy:
+          type: string
+          format: uuid
+        changedByEmail:
+          type: string
+        email:
+          type: string
+        from:
+          type: string
+          enum:
+          - CUSTOMER
+          - CELLAR
+          - SUPPORT
+          - ADMIN
+        id:
+          type: string
+          format: uuid
+        memberId:
+          type: string
+          format: uuid
+        to:
+          type: string
+          enum:
+          - CUSTOMER
+          - CELLAR
+          - SUPPORT
+          - ADMIN
+      required:
+      - at
+      - changedBy
+      - from
+      - id
+      - memberId
+      - to
+    SagaLine:
+      type: object
+      properties:
+        name:
+          type: string
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+      required:
+      - productId
+      - quantity
+    SagaSummary:
+      type: object
+      properties:
+        minutes:
+          type: array
+          items:
+            $ref: "#/components/schemas/Minute"
+        open:
+          type: array
+          items:
+            $ref: "#/components/schemas/Open"
+      required:
+      - minutes
+      - open
+    SagaView:
+      type: object
+      properties:
+        couponProblem:
+          type: string
+          enum:
+          - UNKNOWN
+          - NOT_YOURS
+          - USED
+          - EXPIRED
+          - NOT_YET_VALID
+          - BELOW_MINIMUM
+        createdAt:
+          type: string
+          format: date-time
+        customerId:
+          type: string
+          format: uuid
+        definitionVersion:
+          type: integer
+          format: int32
+        dueAt:
+          type: string
+          format: date-time
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/SagaLine"
+        log:
+          type: array
+          items:
+            $ref: "#/components/schemas/LogView"
+        orderId:
+          type: string
+          format: uuid
+        paused:
+          type: boolean
+        pendingCommand:
+          $ref: "#/components/schemas/Pending"
+        reason:
+          type: string
+          enum:
+          - STOCK_OUT
+          - COUPON_REJECTED
+          - PRODUCT_NOT_FOUND
+          - PAYMENT_TIMEOUT
+          - CUSTOMER_REQUEST
+          - OPERATOR
+          - INELIGIBLE
+          - OVERDUE
+          - STOCK_LOST
+          - WAIT_EXPIRED
+        shortages:
+          type: array
+          items:
+            $ref: "#/components/schemas/Shortage"
+        since:
+          type: string
+          format: date-time
+        state:
+          type: string
+          enum:
+          - ORDER_PENDING
+          - CHECK_COUPON
+          - CHECK_STOCK
+          - AWAIT_STOCK
+          - APPLY_COUPON
+          - ORDER_COMPLETED
+          - COMMIT_STOCK
+          - ORDER_PAID
+          - ROLLBACK_COMMIT
+          - ROLLBACK_COUPON
+          - ROLLBACK_STOCK
+          - ORDER_CANCELED
+        stuckReason:
+          type: string
+        updatedAt:
+          type: string
+          format: date-time
+        version:
+          type: integer
+          format: int64
+      required:
+      - createdAt
+      - customerId
+      - definitionVersion
+      - lines
+      - orderId
+      - paused
+      - since
+      - state
+      - updatedAt
+      - version
+    Second:
+      type: object
+      additionalProperties:
+        type: integer
+        format: int64
+      properties:
+        at:
+          type: string
+          format: date-time
+      required:
+      - at
+    Settlement:
+      type: object
+      properties:
+        settlement:
+          type: string
+          maxLength: 500
+          minLength: 0
+      required:
+      - settlement
+    Shipment:
+      type: object
+      properties:
+        carrier:
+          type: string
+        trackingNumber:
+          type: string
+      required:
+      - carrier
+      - trackingNumber
+    Shortage:
+      type: object
+      properties:
+        available:
+          type: integer
+          format: int32
+        name:
+          type: string
+        productId:
+          type: string
+          format: uuid
+        requested:
+          type: integer
+          format: int32
+      required:
+      - available
+      - productId
+      - requested
+    Side:
+      type: object
+      properties:
+        epoch:
+          type: integer
+          format: int32
+        free:
+          type: integer
+          format: int64
+        held:
+          type: integer
+          format: int64
+        sold:
+          type: integer
+          format: int64
+        underWay:
+          type: integer
+          format: int64
+        waiting:
+          type: integer
+          format: int64
+        withdrawn:
+          type: integer
+          format: int64
+      required:
+      - epoch
+      - free
+      - held
+      - sold
+      - underWay
+      - waiting
+      - withdrawn
+    SignUp:
+      type: object
+      properties:
+        email:
+          type: string
+        locale:
+          type: string
+          enum:
+          - ko
+          - en
+        name:
+          type: string
+        password:
+          type: string
+          format: password
+      required:
+      - email
+      - name
+      - password
+    StaffMember:
+      type: object
+      properties:
+        email:
+          type: string
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        role:
+          type: string
+          enum:
+          - CUSTOMER
+          - CELLAR
+          - SUPPORT
+          - ADMIN
+        status:
+          type: string
+          enum:
+          - INVITED
+          - ACTIVE
+      required:
+      - email
+      - id
+      - name
+      - role
+      - status
+    Start:
+      type: object
+      properties:
+        termsVersion:
+          type: string
+          maxLength: 40
+          minLength: 1
+    State:
+      type: object
+      properties:
+        "on":
+          type: boolean
+      required:
+      - "on"
+    StatisticsView:
+      type: object
+      additionalProperties:
+        type: integer
+        format: int64
+      properties:
+        series:
+          type: array
+          items:
+            $ref: "#/components/schemas/Second"
+      required:
+      - series
+    StockReceipt:
+      type: object
+      properties:
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+        reference:
+          type: string
+          maxLength: 100
+          minLength: 0
+      required:
+      - quantity
+      - reference
+    StockView:
+      type: object
+      properties:
+        allotted:
+          type: integer
+          format: int32
+        available:
+          type: integer
+          format: int32
+        drift:
+          type: integer
+          format: int64
+        held:
+          type: integer
+          format: int32
+        movementsTotal:
+          type: integer
+          format: int64
+        onHand:
+          type: integer
+          format: int32
+        productId:
+          type: string
+          format: uuid
+        waiting:
+          type: integer
+          format: int32
+      required:
+      - allotted
+      - available
+      - drift
+      - held
+      - movementsTotal
+      - onHand
+      - productId
+      - waiting
+    Store:
+      type: object
+      properties:
+        address:
+          $ref: "#/components/schemas/LocalizedText"
+        hours:
+          $ref: "#/components/schemas/LocalizedText"
+        id:
+          type: string
+          format: uuid
+        licence:
+          type: string
+        name:
+          $ref: "#/components/schemas/LocalizedText"
+      required:
+      - address
+      - hours
+      - id
+      - licence
+      - name
+    SubscribedProduct:
+      type: object
+      properties:
+        productId:
+          type: string
+          format: uuid
+      required:
+      - productId
+    Suggestions:
+      type: object
+      properties:
+        terms:
+          type: array
+          items:
+            $ref: "#/components/schemas/Term"
+        wines:
+          type: array
+          items:
+            $ref: "#/components/schemas/Product"
+      required:
+      - terms
+      - wines
+    Suppression:
+      type: object
+      properties:
+        address:
+          type: string
+        cause:
+          type: string
+          enum:
+          - BOUNCE
+          - COMPLAINT
+        detail:
+          type: string
+        id:
+          type: string
+          format: uuid
+        liftedAt:
+          type: string
+          format: date-time
+        liftedBy:
+          type: string
+        liftedReason:
+          type: string
+        notificationId:
+          type: string
+          format: uuid
+        since:
+          type: string
+          format: date-time
+      required:
+      - address
+      - cause
+      - detail
+      - id
+      - since
+    Term:
+      type: object
+      properties:
+        en:
+          type: string
+        ko:
+          type: string
+      required:
+      - en
+      - ko
+    Terms:
+      type: object
+      properties:
+        countries:
+          type: array
+          items:
+            $ref: "#/components/schemas/Term"
+        grapes:
+          type: array
+          items:
+            $ref: "#/components/schemas/Term"
+        regions:
+          type: array
+          items:
+            $ref: "#/components/schemas/Term"
+      required:
+      - countries
+      - grapes
+      - regions
+    Tier:
+      type: object
+      properties:
+        grade:
+          type: string
+          enum:
+          - STANDARD
+          - VIP
+        opensAt:
+          type: string
+          format: date-time
+        perCustomer:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+      required:
+      - opensAt
+    TimelineEntry:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        detail:
+          type: string
+        outcome:
+          type: string
+          enum:
+          - DONE
+          - WAITING
+          - REFUSED
+          - ENDED
+        reason:
+          type: string
+          enum:
+          - STOCK_OUT
+          - COUPON_REJECTED
+          - PRODUCT_NOT_FOUND
+          - PAYMENT_TIMEOUT
+          - CUSTOMER_REQUEST
+          - OPERATOR
+          - INELIGIBLE
+          - OVERDUE
+          - STOCK_LOST
+          - WAIT_EXPIRED
+        step:
+          type: string
+      required:
+      - at
+      - detail
+      - outcome
+      - step
+    TokenPair:
+      type: object
+      properties:
+        accessToken:
+          type: string
+          format: password
+        expiresIn:
+          type: integer
+          format: int64
+        refreshToken:
+          type: string
+          format: password
+        tokenType:
+          type: string
+      required:
+      - accessToken
+      - expiresIn
+      - refreshToken
+      - tokenType
+    UpdateProfile:
+      type: object
+      properties:
+        currentPassword:
+          type: string
+          format: password
+        locale:
+          type: string
+          enum:
+          - ko
+          - en
+        name:
+          type: string
+        password:
+          type: string
+          format: password
+    Wish:
+      type: object
+      properties:
+        customerId:
+          type: string
+          format: uuid
+        eventId:
+          type: string
+          format: uuid
+        granted:
+          type: integer
+          format: int32
+        id:
+          type: string
+          format: uuid
+        orderId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        wishedAt:
+          type: string
+          format: date-time
+      required:
+      - customerId
+      - eventId
+      - id
+      - quantity
+      - wishedAt
+    Withdrawal:
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        orderId:
+          type: string
+          format: uuid
+        productId:
+          type: string
+          format: uuid
+        quantity:
+          type: integer
+          format: int32
+        requestedAt:
+          type: string
+          format: date-time
+        settledAt:
+          type: string
+          format: date-time
+        status:
+          type: string
+          enum:
+          - REQUESTED
+          - REFUNDED
+          - ENDED
+      required:
+      - id
+      - name
+      - orderId
+      - productId
+      - quantity
+      - requestedAt
+      - status
+    WithdrawalReceipt:
+      type: object
+      properties:
+        restock:
+          type: boolean
+      required:
+      - restock
+    Withdrawals:
+      type: object
+      properties:
+        until:
+          type: string
+          format: date-time
+        withdrawals:
+          type: array
+          items:
+            $ref: "#/components/schemas/Withdrawal"
+      required:
+      - withdrawals
+  securitySchemes:
+    token:
+      scheme: bearer
+      type: http
