@@ -1,20 +1,11 @@
+import type { Api, Stored } from "./api";
 import { isLanguageChosen, speak } from "./language";
 import { go, load } from "./router";
 import { call, get, isLoggedIn } from "./session";
 import { createStore } from "./store";
 
-export type Role = "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
-
-export type Member = {
-  id: string;
-  email: string;
-  name: string;
-  grade: "STANDARD" | "VIP";
-  locale: "ko" | "en";
-  role?: Role;
-  emailConfirmed?: boolean;
-  adult?: boolean;
-};
+export type Member = Stored<Api["Profile"], "role" | "emailConfirmed" | "adult">;
+export type Role = Api["Profile"]["role"];
 
 /** The logged-in member, stored so that pages need no request for it. */
 export const member = createStore<Member | undefined>(remembered());
@@ -44,7 +35,7 @@ export function logInFirst(then = location.pathname + location.search) {
 export const adultCheck = () =>
   `/adult-check?${new URLSearchParams({ then: location.pathname + location.search })}`;
 
-type Credentials = { email: string; password: string; code?: string };
+type Credentials = Api["Credentials"];
 
 export async function logIn(credentials: Credentials, then: string | null) {
   await call("POST", "/api/session", { body: credentials });

@@ -1,11 +1,9 @@
+import type { Api } from "./api";
 import { observe } from "./clock";
 import { createStore } from "./store";
 
 /** A problem document (RFC 9457). Use `code` to distinguish problems. */
-export type Problem = {
-  status: number;
-  code: string;
-  detail?: string;
+export type Problem = Omit<Api["Problem"], "errors"> & {
   /** `row` is that of a file. */
   errors?: { row?: number; field: string; message: string }[];
   orderId?: string;

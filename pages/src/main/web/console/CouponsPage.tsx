@@ -13,8 +13,7 @@ import { Board, Reason } from "./Board";
 
 const PATH = "/api/coupon-campaigns";
 
-type CouponCampaign = Campaign & { quantity: number };
-type ActionProps = { campaign: CouponCampaign; update: (campaign: CouponCampaign) => void };
+type ActionProps = { campaign: Campaign; update: (campaign: Campaign) => void };
 
 const discountOf = ({ discount }: Campaign) =>
   discount.type === "AMOUNT" ? money(discount.value) : `${discount.value} %`;
@@ -22,7 +21,7 @@ const discountOf = ({ discount }: Campaign) =>
 export function CouponsPage() {
   return (
     <Board title={text.areas.coupons}>
-      <Rows<CouponCampaign>
+      <Rows<Campaign>
         title={text.campaigns}
         span={8}
         path={`${PATH}?size=25`}

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import type { Api } from "../common/api";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Failure } from "../common/Failure";
 import { useQuery } from "../common/router";
@@ -106,7 +107,7 @@ export function MailsPage() {
 /** The mail's text is asked for when it is opened. */
 function Content({ mail }: { mail: Mail }) {
   const [isOpen, setOpen] = useState(false);
-  const { data } = useLoaded<{ text: string }>(isOpen ? `${PATH}/${mail.id}/text` : undefined);
+  const { data } = useLoaded<Api["MailText"]>(isOpen ? `${PATH}/${mail.id}/text` : undefined);
   return (
     <>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>

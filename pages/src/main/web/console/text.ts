@@ -7,7 +7,9 @@ import type {
   Dispute,
   EntryOutcome,
   ImportedWines,
+  LogEntry,
   MailStatus,
+  Movement,
   PaymentDifference,
   Replenishment,
   SagaAction,
@@ -180,6 +182,7 @@ export const text = {
   steps: t("Steps", "단계"),
   states: {
     ORDER_PENDING: t("placed", "접수"),
+    CHECK_COUPON: t("check coupon", "쿠폰 확인"),
     CHECK_STOCK: t("set stock aside", "재고 확보"),
     AWAIT_STOCK: t("in the queue", "줄에서 대기"),
     APPLY_COUPON: t("apply coupon", "쿠폰 적용"),
@@ -254,7 +257,7 @@ export const text = {
     OPERATOR: t("operator", "운영자"),
     ORDER: t("order", "주문"),
     OUTCOME: t("decided", "결정"),
-  } as Record<string, string>,
+  } satisfies Record<LogEntry["kind"], string>,
   whatYouCanDo: t("What you can do", "할 수 있는 일"),
   orderEnded: t("Nothing: the order has ended.", "없습니다. 끝난 주문입니다."),
   actions: {
@@ -543,7 +546,7 @@ export const text = {
     SOLD: t("sold", "판매"),
     RETURNED: t("returned", "반품"),
     CORRECTED: t("corrected", "정정"),
-  } as Record<string, string>,
+  } satisfies Record<Movement["kind"], string>,
   bottles: t("Bottles", "병"),
   reference: t("Reference", "참조 번호"),
   referenceHint: t(

@@ -74,7 +74,7 @@ export function PaymentPage({ id }: { id: string }) {
 async function prepare(id: string, card: HTMLElement): Promise<Prepared> {
   const session = await call<PaymentSession>("POST", `/api/orders/${id}/payment-sessions`);
   const { amount } = session;
-  if (session.parameters.provider === "STRIPE") {
+  if (session.parameters?.provider === "STRIPE") {
     return { amount, pay: await withProvider(() => prepareStripe(session, card)) };
   }
   const [member, order] = await Promise.all([

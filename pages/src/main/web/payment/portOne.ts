@@ -33,7 +33,7 @@ export async function openIdentification(parameters: Record<string, string>) {
  * comes back to this page with what the customer approved. */
 export async function preparePortOne(
   id: string,
-  { amount, parameters }: PaymentSession,
+  { amount, parameters = {} }: PaymentSession,
   member: Member,
 ): Promise<Pay> {
   await load();

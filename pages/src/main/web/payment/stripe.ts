@@ -9,7 +9,7 @@ declare const Stripe: StripeConstructor;
 
 /** Shows Stripe's fields for the card, which the shop does not see. */
 export async function prepareStripe(
-  { parameters }: PaymentSession,
+  { parameters = {} }: PaymentSession,
   into: HTMLElement,
 ): Promise<Pay> {
   if (typeof Stripe === "undefined") await loadScript(SCRIPT);

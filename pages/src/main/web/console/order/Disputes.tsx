@@ -1,10 +1,10 @@
-import type { PageOf } from "../../common/api";
+import type { Order, PageOf } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { day, money, time } from "../../common/format";
 import type { Member } from "../../common/member";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import type { Dispute, StaffOrder } from "../api";
+import type { Dispute } from "../api";
 import { Fact } from "../Fact";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -17,7 +17,7 @@ export const deadlineOf = ({ respondBy }: Dispute) =>
   respondBy ? when(respondBy) : text.askProvider;
 
 /** The disputes of an order's payment, with what the shop can give the provider as evidence. */
-export function Disputes({ order }: { order: StaffOrder }) {
+export function Disputes({ order }: { order: Order }) {
   const path = `/api/payments/disputes?orderId=${order.id}`;
   const { data, reload } = useLoaded<PageOf<Dispute>>(path, () => 15_000);
   const decide = (status: Dispute["status"]) => async () => {
@@ -60,7 +60,7 @@ export function Disputes({ order }: { order: StaffOrder }) {
   ));
 }
 
-function Evidence({ order }: { order: StaffOrder }) {
+function Evidence({ order }: { order: Order }) {
   const customer = useLoaded<Member>(order.customerId && `/api/users/${order.customerId}`).data;
   const { shipment, pickup } = order;
   return (

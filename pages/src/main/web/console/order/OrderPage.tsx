@@ -2,7 +2,7 @@ import type { Order, Refund } from "../../common/api";
 import { milliseconds, seconds, money } from "../../common/format";
 import type { Member } from "../../common/member";
 import { useLoaded } from "../../common/useLoaded";
-import type { LogEntry, Saga, StaffOrder } from "../api";
+import type { LogEntry, Saga } from "../api";
 import { Fact } from "../Fact";
 import { Runbook } from "../Runbook";
 import { Since } from "../Since";
@@ -22,7 +22,7 @@ const PACE = 3_000;
 /** An order with its saga, the reason why it is stuck, and possible actions. */
 export function OrderPage({ id }: { id: string }) {
   const saga = useLoaded<Saga>(may("orders") ? `/api/sagas/${id}` : undefined, () => PACE);
-  const order = useLoaded<StaffOrder>(`/api/orders/${id}`, () => PACE);
+  const order = useLoaded<Order>(`/api/orders/${id}`, () => PACE);
   const refunds = useLoaded<Refund[]>(`/api/orders/${id}/refunds?all=true`, () => PACE);
   const it = saga.data;
   if (saga.problem || order.problem) {
@@ -71,7 +71,7 @@ const hasEnded = ({ status }: Order, saga: Saga | undefined) =>
   ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status) &&
   (!saga || saga.state === "ORDER_CANCELED");
 
-function Facts({ order, saga, span }: { order: StaffOrder; saga: Saga | undefined; span: number }) {
+function Facts({ order, saga, span }: { order: Order; saga: Saga | undefined; span: number }) {
   const { data: customer } = useLoaded<Member>(
     order.customerId && `/api/users/${order.customerId}`,
   );

@@ -1,17 +1,17 @@
 import { useState } from "preact/hooks";
+import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import type { Member } from "../../common/member";
 import { call, get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import type { StaffOrder } from "../api";
 import { Board } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 import { OrderLink, winesOf } from "./OrdersPage";
 
-type Found = { code: string; orders: StaffOrder[] };
+type Found = { code: string; orders: Order[] };
 
 /** Where staff hand orders over: each is found by the code that its customer shows. */
 export function PickupPage() {
@@ -23,7 +23,7 @@ export function PickupPage() {
     void run(async () => {
       setFound(undefined);
       const path = `/api/pickups?${new URLSearchParams({ code })}`;
-      const orders = await get<StaffOrder[]>(path);
+      const orders = await get<Order[]>(path);
       setFound({ code, orders });
       // Ready for the next customer.
       if (orders.length > 0) form.reset();
@@ -53,7 +53,7 @@ export function PickupPage() {
   );
 }
 
-function HandOver({ order, code }: { order: StaffOrder; code: string }) {
+function HandOver({ order, code }: { order: Order; code: string }) {
   const [isDone, setDone] = useState(false);
   const { isBusy, problem, run } = useAction();
   const customer = useLoaded<Member>(`/api/users/${order.customerId}`).data;

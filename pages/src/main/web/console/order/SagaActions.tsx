@@ -11,6 +11,7 @@ import { Reason } from "../Board";
 /** The states in which the saga can be cancelled. Later, order-service cancels the order. */
 const CANCELABLE: SagaState[] = [
   "ORDER_PENDING",
+  "CHECK_COUPON",
   "CHECK_STOCK",
   "AWAIT_STOCK",
   "APPLY_COUPON",

@@ -6,6 +6,7 @@ import { text } from "../text";
 
 /** The states of an order that is completed and paid. */
 const WAY: SagaState[] = [
+  "CHECK_COUPON",
   "CHECK_STOCK",
   "APPLY_COUPON",
   "ORDER_COMPLETED",

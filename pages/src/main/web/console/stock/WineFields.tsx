@@ -1,5 +1,5 @@
 import { useId, useState } from "preact/hooks";
-import type { Term, Wine, WineType } from "../../common/api";
+import type { Api, Term, Wine, WineType } from "../../common/api";
 import { Field } from "../../common/Field";
 import { language } from "../../common/language";
 import { useLoaded } from "../../common/useLoaded";
@@ -115,7 +115,7 @@ export function WineFields({ wine, isNew = false }: { wine?: Wine; isNew?: boole
   );
 }
 
-type Terms = Record<"countries" | "regions" | "grapes", Term[]>;
+type Terms = Api["Terms"];
 
 type ListedProps = Record<"name" | "label" | "hint", string> & {
   value: string | undefined;

@@ -1,5 +1,5 @@
 import { messages } from "../../messages";
-import type { Wine } from "../../common/api";
+import type { Api, Wine } from "../../common/api";
 import { Label, titleOf } from "../../common/pictures";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -10,7 +10,7 @@ import { AccountPage } from "./AccountPage";
 
 /** The wines for which the customer gets restock notices. */
 export function NoticesPage() {
-  const notices = useLoaded<{ productId: string }[]>("/api/restock-subscriptions");
+  const notices = useLoaded<Api["SubscribedProduct"][]>("/api/restock-subscriptions");
   if (!notices.data) return <Unloaded loaded={notices} />;
   return (
     <AccountPage tab="notices">

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
 import { messages } from "../../messages";
 import { Change } from "../../common/Change";
 import { Field } from "../../common/Field";
@@ -8,11 +9,11 @@ import { CurrentPassword } from "./CurrentPassword";
 
 const OWN = "/api/users/me/second-factor";
 
-type Enrolment = { secret: string; qrCode: string };
+type Enrolment = Api["Enrolment"];
 
 /** Staff protect their accounts with the codes of an app on their phone. */
 export function SecondFactor() {
-  const { data, reload } = useLoaded<{ on: boolean }>(OWN);
+  const { data, reload } = useLoaded<Api["State"]>(OWN);
   const [enrolment, setEnrolment] = useState<Enrolment>();
   const [recoveryCodes, setRecoveryCodes] = useState<string[]>();
   const text = messages.secondFactor;

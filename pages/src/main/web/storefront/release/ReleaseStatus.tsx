@@ -41,7 +41,7 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   }
   if (entry?.outcome === "QUEUED") return <WaitingRoom event={event} entry={entry} />;
   if (entry?.outcome === "WAITING") {
-    return <InLine event={event} position={entry.position} reload={reload} />;
+    return <InQueue event={event} position={entry.position} reload={reload} />;
   }
   if ((event.status === "SCHEDULED" || opensAt !== event.startsAt) && secondsLeft > 0) {
     return <Before event={{ ...event, startsAt: opensAt }} seconds={secondsLeft} />;
@@ -131,9 +131,9 @@ function WaitingRoom(props: { event: SaleEvent; entry: Extract<Entry, { outcome:
   );
 }
 
-type InLineProps = { event: SaleEvent; position: number; reload: () => Promise<unknown> };
+type InQueueProps = { event: SaleEvent; position: number; reload: () => Promise<unknown> };
 
-function InLine({ event, position, reload }: InLineProps) {
+function InQueue({ event, position, reload }: InQueueProps) {
   const text = messages.release;
   return (
     <StatusPanel title={text.inLine(event.quantity)}>

@@ -1,6 +1,6 @@
 import { useRef } from "preact/hooks";
 import { messages } from "../../messages";
-import type { PageOf, SaleEvent, Wine } from "../../common/api";
+import type { Api, PageOf, SaleEvent } from "../../common/api";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { useLoaded } from "../../common/useLoaded";
@@ -9,7 +9,7 @@ import { Filters, searchOf } from "./Filters";
 import { ProductCard } from "./ProductCard";
 import { ReleaseBanner } from "./ReleaseBanner";
 
-type Found = PageOf<Wine> & { match?: "EXACT" | "NEAR" | "PARTIAL" };
+type Found = Api["FoundProducts"];
 
 const everyHalfMinute = () => 30_000;
 

@@ -1,13 +1,13 @@
 import { useEffect, useState } from "preact/hooks";
 import { messages } from "../../messages";
-import type { Term, Wine } from "../../common/api";
+import type { Api } from "../../common/api";
 import { language } from "../../common/language";
 import { titleOf } from "../../common/pictures";
 import { go, useQuery } from "../../common/router";
 import type { WordsProps } from "../../common/SearchForm";
 import { useLoaded } from "../../common/useLoaded";
 
-type Suggestions = { terms: Term[]; wines: Wine[] };
+type Suggestions = Api["Suggestions"];
 
 /** A search field that suggests grapes, regions, countries and wines: a combobox of WAI-ARIA. A
  * `<datalist>` would hide all that is not spelled as typed. */

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
-import type { Order, PageOf, Wine } from "../../common/api";
+import type { Api, Order, PageOf, Wine } from "../../common/api";
 import { ordinalEnding } from "../../common/format";
 import { call, isLoggedIn } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -16,7 +16,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const isMember = isLoggedIn();
   const notice = `/api/products/${wine.id}/restock-subscription`;
   const waiting = useLoaded<PageOf<Order>>(isMember ? "/api/orders?status=RESERVED" : undefined);
-  const subscription = useLoaded<{ subscribed: boolean }>(isMember ? notice : undefined);
+  const subscription = useLoaded<Api["RestockSubscription"]>(isMember ? notice : undefined);
   const [wanted, want] = useState<"RESERVE" | "NOTIFY">("RESERVE");
   const { coupon, field } = useCouponChoice(wine.price);
   const { isBusy, problem, run } = useAction();

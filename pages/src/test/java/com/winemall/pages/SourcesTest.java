@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,12 +32,12 @@ class SourcesTest {
                     "(?i)korea|\\bKR\\b|\\bwon\\b|kakao|naver|turn 19|if you are a minor"
                             + "|\\d ?원|만 원|대한민국|한국|19세|법정대리인|카카오|네이버");
 
-    /// The pages in `payment` are checked against the types that Stripe and PortOne publish for
-    /// their scripts. Only npm has those; without it, the other pages are checked.
-    @Test
-    void sources_have_no_type_errors() throws Exception {
-        boolean hasProviderTypes = hasNpm() || "true".equals(System.getenv("CI"));
-        if (hasProviderTypes) {
+    private static boolean hasPackages;
+
+    @BeforeAll
+    static void installPackages() throws Exception {
+        hasPackages = hasNpm() || "true".equals(System.getenv("CI"));
+        if (hasPackages) {
             assertThat(
                             run(
                                     List.of(
@@ -47,16 +49,32 @@ class SourcesTest {
                                             "--prefer-offline")))
                     .contains("added");
         }
+    }
 
+    /// The file is in git, so that types are checked without npm, too.
+    @Test
+    @Tag("slow")
+    void the_types_of_the_api_are_those_of_the_openapi_document() throws Exception {
+        assumeTrue(hasPackages, "Install npm to run openapi-typescript");
+
+        assertThat(Path.of("src/main/web/common/schemas.d.ts"))
+                .as("outdated; create it again: npm run --prefix pages schemas")
+                .content(UTF_8)
+                .isEqualTo(run("src/test/web/schemas.mjs"));
+    }
+
+    /// The pages in `payment` are checked against the types that Stripe and PortOne publish for
+    /// their scripts. Only npm has those; without it, the other pages are checked.
+    @Test
+    void sources_have_no_type_errors() throws Exception {
         var errors = run(MODULES + "typescript/lib/tsc.js", "--pretty", "false");
 
         assertThat(
                         errors.lines()
                                 .filter(line ->
-                                        hasProviderTypes
-                                                || line.matches("src/main/web/(?!payment/).*")))
+                                        hasPackages || line.matches("src/main/web/(?!payment/).*")))
                 .isEmpty();
-        assumeTrue(hasProviderTypes, "Install npm to check the payment pages, too");
+        assumeTrue(hasPackages, "Install npm to check the payment pages, too");
     }
 
     private static boolean hasNpm() {
