@@ -78,6 +78,8 @@
 
     <!-- tests -->
     <archunit.version>1.5.0</archunit.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <portone.version>0.24.0</portone.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
 

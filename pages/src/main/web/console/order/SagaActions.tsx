@@ -38,8 +38,8 @@ export function SagaActions({ saga, reload }: { saga: Saga; reload: () => Promis
   const action = chosen && actions.includes(chosen) ? chosen : actions[0];
   const path = `/api/sagas/${saga.orderId}`;
   const { data: preview } = useLoaded<Preview>(
-    // Loaded again for each new state of the saga.
-    action && `${path}/preview?action=${action}&reason=&at=${saga.updatedAt}`,
+    // Loaded again for each new state of the saga. The fragment is not sent.
+    action && `${path}/preview?action=${action}&reason=#${saga.updatedAt}`,
   );
 
   const submit = (event: SubmitEvent) => {

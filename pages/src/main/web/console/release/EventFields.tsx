@@ -22,8 +22,8 @@ function planOf(fields: Fields): Record<string, unknown> {
   return Object.fromEntries(values);
 }
 
-export const newPlan = ({ waitingLine = "", vipQuantity, forAllAt, ...fields }: Fields) => ({
-  ...planOf({ ...fields, waitingLine }),
+export const newPlan = ({ waitingLine = "", price, vipQuantity, forAllAt, ...fields }: Fields) => ({
+  ...planOf({ ...fields, waitingLine, ...(price && { price }) }),
   ...(forAllAt && {
     tiers: [
       {

@@ -93,7 +93,11 @@ final class FakeConsole {
         }
         var matching = all.stream().filter(row -> matches(row, request)).toList();
         int size = Integer.parseInt(request.queryParam("size").orElse("20"));
-        return json(pageOf(matching, 0, size));
+        Map<String, Object> page = new HashMap<>(pageOf(matching, 0, size));
+        if (path.equals("/api/dead-letters")) {
+            page.put("unavailable", List.of());
+        }
+        return json(page);
     }
 
     private static boolean matches(Map<String, Object> row, ServerRequest request) {
@@ -123,7 +127,7 @@ final class FakeConsole {
     private Mono<ServerResponse> act(ServerRequest request) {
         var path = request.path();
         int slash = path.lastIndexOf('/');
-        var change = answers.actions().getOrDefault(path.substring(slash + 1), Map.of());
+        var change = answers.actions().getOrDefault(OpenApiCheck.nameOf(request), Map.of());
         var item = find(path).or(() -> find(path.substring(0, slash)));
         return request.bodyToMono(OBJECT)
                 .defaultIfEmpty(Map.of())
@@ -132,13 +136,19 @@ final class FakeConsole {
                     if (request.method().equals(HttpMethod.DELETE)) {
                         return remove(path, item.orElseThrow());
                     }
+                    if (path.endsWith("/receipts") || path.endsWith("/corrections")) {
+                        return json(answers.responses().get(path.substring(0, slash) + "/stock"));
+                    }
                     var changed = item.orElseGet(() -> add(path, body));
                     if (request.method().equals(HttpMethod.PATCH)) {
                         changed.putAll(body);
-                        changed.put("openOrders", List.of(FakeShop.UNPAID));
                     }
                     changed.putAll(change);
-                    return json(changed);
+                    Map<String, Object> answer = new HashMap<>(changed);
+                    if (OpenApiCheck.nameOf(request).equals("productChange")) {
+                        answer.put("openOrders", List.of(FakeShop.UNPAID));
+                    }
+                    return ServerResponse.status(OpenApiCheck.statusOf(request)).bodyValue(answer);
                 });
     }
 
@@ -177,13 +187,14 @@ final class FakeConsole {
 
     private Map<String, Object> add(String path, Map<String, Object> body) {
         Map<String, Object> added = new HashMap<>(body);
+        added.remove("restock");
         answers.lists().computeIfAbsent(path, _ -> new CopyOnWriteArrayList<>()).add(added);
         return added;
     }
 
     /// @param responses by path
     /// @param lists by path; their items are found by id
-    /// @param actions by the last part of their path: the fields that they change
+    /// @param actions by `operationId`: the fields that they change
     record Answers(
             Map<String, Object> responses,
             Map<String, List<Map<String, Object>>> lists,

@@ -42,7 +42,7 @@ final class FakePhotos {
     }
 
     private Mono<ServerResponse> remove(ServerRequest request) {
-        wines.get(request.pathVariable("id")).remove("photo");
+        wines.get(request.pathVariable("id")).put("photo", null);
         return ServerResponse.noContent().build();
     }
 

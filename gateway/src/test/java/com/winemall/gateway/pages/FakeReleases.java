@@ -95,6 +95,7 @@ final class FakeReleases {
                         "waitingLine",
                         true));
         event.put("waiting", 0);
+        event.put("now", Instant.now().toString());
         event.put("status", startsIn.isNegative() ? "OPEN" : "SCHEDULED");
         events.put(id, event);
         return event;
@@ -112,7 +113,7 @@ final class FakeReleases {
                 .POST("/api/events/{id}/entries", this::enter)
                 .GET("/api/events/{id}/wishes/me", this::wish)
                 .PUT("/api/events/{id}/wishes/me", this::changeWish)
-                .DELETE("/api/events/{id}/wishes/me", this::changeWish)
+                .DELETE("/api/events/{id}/wishes/me", this::withdrawWish)
                 .GET("/api/events/{id}/statistics", _ -> json(statistics()))
                 .GET("/api/events/{id}/admissions", FakeReleases::admissions)
                 .build();
@@ -134,7 +135,11 @@ final class FakeReleases {
                 .flatMap(_ -> {
                     var entry = place(event);
                     entries.put(id, entry);
-                    return ServerResponse.status(HttpStatus.CREATED).bodyValue(entry);
+                    return ServerResponse.status(
+                                    entry.containsKey("orderId")
+                                            ? HttpStatus.CREATED
+                                            : HttpStatus.ACCEPTED)
+                            .bodyValue(entry);
                 });
     }
 
@@ -148,11 +153,18 @@ final class FakeReleases {
         }
         var line =
                 Map.<String, Object>of(
-                        "productId", event.get("productId"),
-                        "name", event.get("name"),
-                        "unitPrice", event.get("price"),
-                        "quantity", 1,
-                        "amount", event.get("price"));
+                        "productId",
+                        event.get("productId"),
+                        "name",
+                        event.get("name"),
+                        "unitPrice",
+                        event.get("price"),
+                        "quantity",
+                        1,
+                        "amount",
+                        event.get("price"),
+                        "discount",
+                        0);
         var order =
                 shop.order(
                         UUID.randomUUID().toString(),
@@ -189,11 +201,15 @@ final class FakeReleases {
 
     private Mono<ServerResponse> changeWish(ServerRequest request) {
         return request.bodyToMono(OBJECT)
-                .defaultIfEmpty(Map.of("quantity", 0))
                 .flatMap(body -> {
                     wishes.put(request.pathVariable("id"), body.get("quantity"));
                     return json(body);
                 });
+    }
+
+    private Mono<ServerResponse> withdrawWish(ServerRequest request) {
+        wishes.put(request.pathVariable("id"), 0);
+        return ServerResponse.noContent().build();
     }
 
     private static Map<String, Object> statistics() {

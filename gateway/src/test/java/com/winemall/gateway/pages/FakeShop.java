@@ -90,6 +90,13 @@ final class FakeShop {
                     "TIMEOUT", "PAYMENT_TIMEOUT",
                     "CANCELLED", "CUSTOMER_REQUEST");
 
+    /// For fields that `shop/wines.json` leaves out.
+    private static final Map<String, Object> WINE_DEFAULTS =
+            Map.of("bottleMl", 750, "packSize", 1, "nonVintage", false, "forSale", true);
+
+    private static final List<String> WINE_NULLS =
+            List.of("lwin", "priceBefore", "photo", "nameKo", "producerKo", "descriptionKo");
+
     /// Created before the first login, because it takes seconds on a slow machine.
     private static final String KEYS = Tokens.publishedKeys();
 
@@ -98,6 +105,7 @@ final class FakeShop {
             new ParameterizedTypeReference<>() {};
 
     final Map<String, Map<String, Object>> wines = new LinkedHashMap<>();
+    final OpenApiCheck openApi = new OpenApiCheck();
     final FakeReleases releases = new FakeReleases(this);
     final FakeConsole console = new FakeConsole();
     final FakePhotos photos = new FakePhotos(wines);
@@ -181,6 +189,8 @@ final class FakeShop {
                 .forEach(Map::clear);
         Stream.of(coupons, campaigns, subscribed, photos.received).forEach(Collection::clear);
         for (var wine : read("shop/wines.json")) {
+            WINE_DEFAULTS.forEach(wine::putIfAbsent);
+            WINE_NULLS.forEach(field -> wine.putIfAbsent(field, null));
             wines.put(text(wine, "id"), wine);
         }
         var all = List.copyOf(wines.values());
@@ -235,6 +245,8 @@ final class FakeShop {
                         12,
                         "waiting",
                         0,
+                        "createdAt",
+                        "2026-01-01T00:00:00Z",
                         "validUntil",
                         "2099-12-31T14:59:59Z"));
     }
@@ -311,6 +323,7 @@ final class FakeShop {
                 .add(photos.routes())
                 .add(console.routes())
                 .filter(this::allowed)
+                .filter(openApi)
                 .build();
     }
 
@@ -327,14 +340,24 @@ final class FakeShop {
 
     private Map<String, Object> member() {
         return Map.of(
-                "id", "018f0000-0000-7000-8000-0000000000aa",
-                "email", "seoyeon@example.com",
-                "name", "Kim Seoyeon",
-                "grade", "STANDARD",
-                "locale", "en",
-                "role", role,
-                "emailConfirmed", true,
-                "adult", true);
+                "id",
+                "018f0000-0000-7000-8000-0000000000aa",
+                "email",
+                "seoyeon@example.com",
+                "name",
+                "Kim Seoyeon",
+                "grade",
+                "STANDARD",
+                "locale",
+                "en",
+                "role",
+                role,
+                "emailConfirmed",
+                true,
+                "adult",
+                true,
+                "createdAt",
+                "2026-01-01T00:00:00Z");
     }
 
     private Mono<ServerResponse> logIn(ServerRequest request) {
@@ -484,13 +507,22 @@ final class FakeShop {
         Map<String, Object> order = new ConcurrentHashMap<>();
         order.putAll(
                 Map.of(
-                        "id", id,
-                        "lines", lines,
-                        "subtotal", subtotal,
-                        "discount", discount,
-                        "total", subtotal - discount,
-                        "placedAt", now,
-                        "updatedAt", now));
+                        "id",
+                        id,
+                        "lines",
+                        lines,
+                        "subtotal",
+                        subtotal,
+                        "discount",
+                        discount,
+                        "deliveryCost",
+                        0,
+                        "total",
+                        subtotal - discount,
+                        "placedAt",
+                        now,
+                        "updatedAt",
+                        now));
         orders.put(id, order);
         timelines.put(id, new ArrayList<>());
         return change(order, "PENDING", null);
@@ -542,6 +574,7 @@ final class FakeShop {
     private void tell(Map<String, Object> order, String step, String outcome) {
         Map<String, Object> entry = new HashMap<>();
         entry.putAll(Map.of("at", Instant.now().toString(), "step", step, "outcome", outcome));
+        entry.put("detail", step + " " + outcome);
         if (order.get("reason") != null) {
             entry.put("reason", order.get("reason"));
         }

@@ -25,7 +25,9 @@ final class FakeStores {
     static RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
                 .GET("/api/stores", _ -> json(STORES))
-                .GET("/api/fulfilment", _ -> json(Map.of("pickup", true, "delivery", true)))
+                .GET(
+                        "/api/fulfilment",
+                        _ -> json(Map.of("pickup", true, "delivery", true, "deliveryCost", 0)))
                 .build();
     }
 

@@ -251,6 +251,8 @@ window.PortOne = {
                                 "reason",
                                 "product_not_received",
                                 "respondBy",
+                                at,
+                                "openedAt",
                                 at));
         shop.console
                 .list("/api/payments/refunds")
@@ -265,7 +267,11 @@ window.PortOne = {
                                         "FAILED",
                                         "amount",
                                         450_000,
+                                        "attempt",
+                                        1,
                                         "requestedAt",
+                                        at,
+                                        "since",
                                         at)));
         StorefrontIT.logIn(page, address);
         page.navigate(address + "/console");

@@ -79,7 +79,8 @@ class PicturesIT {
     void bottle(String type, String name, Page page) throws IOException {
         var wine = shop.wines.get(FakeShop.ALMAVIVA);
         wine.remove("localized");
-        List.of("producer", "country", "region", "vintage").forEach(field -> wine.put(field, ""));
+        List.of("producer", "country", "region").forEach(field -> wine.put(field, ""));
+        wine.put("vintage", null);
         wine.putAll(Map.of("type", type, "name", name));
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
 

@@ -1,11 +1,16 @@
 package com.winemall.gateway.pages;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -14,6 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestConstructor;
 import org.springframework.test.context.TestConstructor.AutowireMode;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /// Starts the gateway with the pages in front of a [FakeShop], which tests can inject.
 @Retention(RetentionPolicy.RUNTIME)
@@ -22,6 +28,7 @@ import org.springframework.test.context.TestConstructor.AutowireMode;
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 @ContextConfiguration(initializers = ShopTest.Initializer.class)
 @TestConstructor(autowireMode = AutowireMode.ALL)
+@ExtendWith(ShopTest.FollowsOpenApi.class)
 @interface ShopTest {
 
     final class Initializer
@@ -37,6 +44,17 @@ import org.springframework.test.context.TestConstructor.AutowireMode;
                             "winemall.pages.payment-origins=https://cdn.portone.io,https://js.stripe.com")
                     .and("winemall.pages.fault-panel=http://localhost:8092")
                     .applyTo(context);
+        }
+    }
+
+    final class FollowsOpenApi implements AfterEachCallback {
+
+        @Override
+        public void afterEach(ExtensionContext context) {
+            var shop = SpringExtension.getApplicationContext(context).getBean(FakeShop.class);
+            assertThat(shop.openApi.takeViolations())
+                    .as("differences from docs/openapi.yaml")
+                    .isEmpty();
         }
     }
 }

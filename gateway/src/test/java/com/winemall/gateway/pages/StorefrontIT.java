@@ -181,11 +181,18 @@ class StorefrontIT {
         logIn(page);
         var line =
                 Map.of(
-                        "productId", FakeShop.ALMAVIVA,
-                        "unitPrice", 250_000,
-                        "quantity", 2,
-                        "amount", 500_000,
-                        "shownPrice", 240_000);
+                        "productId",
+                        FakeShop.ALMAVIVA,
+                        "unitPrice",
+                        250_000,
+                        "quantity",
+                        2,
+                        "amount",
+                        500_000,
+                        "discount",
+                        0,
+                        "shownPrice",
+                        240_000);
         shop.orders.get(FakeShop.UNPAID).put("lines", List.of(line));
 
         page.navigate(address + "/orders/" + FakeShop.UNPAID);
