@@ -2,6 +2,10 @@ package com.winemall.firstcome;
 
 import java.time.Duration;
 
+/// The answer to a request for units, or to a question about a place. It has a case for each code
+/// of the Redis scripts, because sale events answer nearly each differently. Campaigns have no
+/// waiting room or quantity, and name the cases that they cannot get, so that a new one breaks
+/// their build.
 public sealed interface AdmissionResult {
 
     /// The person has the units.
