@@ -7,6 +7,7 @@ import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
+import com.winemall.firstcome.AdmissionStatus;
 import com.winemall.firstcome.Arrival;
 import com.winemall.firstcome.LeaveResult;
 import com.winemall.starter.FreshIds;
@@ -81,8 +82,7 @@ public class ClaimService {
                     AdmissionResult.TooMany _,
                     AdmissionResult.KeyReused _,
                     AdmissionResult.InWaitingRoom _,
-                    AdmissionResult.UnknownTicket _,
-                    AdmissionResult.NotEntered _ ->
+                    AdmissionResult.UnknownTicket _ ->
                     throw new IllegalStateException(
                             "unexpected admission result for campaign " + campaignId);
         };
@@ -91,21 +91,12 @@ public class ClaimService {
     /// @return empty if the customer has not claimed
     public Optional<ClaimOutcome> find(CampaignId campaignId, CustomerId customerId) {
         return switch (admissions.status(campaignId.value(), customerId.value())) {
-            case AdmissionResult.Admitted _, AdmissionResult.AlreadyIn _ ->
-                    earlier(campaignId, customerId);
+            case AdmissionResult.Admitted _ -> earlier(campaignId, customerId);
             case AdmissionResult.Waiting(long position, _) ->
                     Optional.of(new Claimed(ClaimResponse.waiting(position), true));
-            case AdmissionResult.NotEntered _ -> unlessUnknown(campaignId);
+            case AdmissionStatus.NotEntered _ -> unlessUnknown(campaignId);
             case AdmissionResult.NotReady _ -> Optional.of(undecided(campaignId));
-            case AdmissionResult.NotOpen _,
-                    AdmissionResult.Closed _,
-                    AdmissionResult.Paused _,
-                    AdmissionResult.Refused _,
-                    AdmissionResult.SoldOut _,
-                    AdmissionResult.TooMany _,
-                    AdmissionResult.KeyReused _,
-                    AdmissionResult.InWaitingRoom _,
-                    AdmissionResult.UnknownTicket _ ->
+            case AdmissionResult.InWaitingRoom _ ->
                     throw new IllegalStateException(
                             "unexpected claim status for campaign " + campaignId);
         };

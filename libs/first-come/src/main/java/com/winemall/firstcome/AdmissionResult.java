@@ -2,21 +2,20 @@ package com.winemall.firstcome;
 
 import java.time.Duration;
 
-/// The answer to a request for units, or to a question about a place. It has a case for each code
-/// of the Redis scripts, because sale events answer nearly each differently. Campaigns have no
-/// waiting room or quantity, and name the cases that they cannot get, so that a new one breaks
-/// their build.
+/// The answer to a request for units. Sale events answer nearly each case differently; campaigns
+/// have no waiting room or quantity, and name the cases that they cannot get.
 public sealed interface AdmissionResult {
 
     /// The person has the units.
     ///
     /// @param again whether the request was repeated
-    record Admitted(Admission admission, boolean again) implements AdmissionResult {}
+    record Admitted(Admission admission, boolean again)
+            implements AdmissionResult, AdmissionStatus {}
 
     /// The person is in the pool's queue.
     ///
     /// @param position from 1
-    record Waiting(long position, boolean again) implements AdmissionResult {}
+    record Waiting(long position, boolean again) implements AdmissionResult, AdmissionStatus {}
 
     /// More people arrive than the pool's rate allows. The person has to come back.
     ///
@@ -24,7 +23,7 @@ public sealed interface AdmissionResult {
     /// @param ticket to come back with
     /// @param retryAfter in whole seconds
     record InWaitingRoom(long position, String ticket, Duration retryAfter)
-            implements AdmissionResult {}
+            implements AdmissionResult, AdmissionStatus {}
 
     /// The person already has as many units as one may have.
     record AlreadyIn(Admission admission) implements AdmissionResult {}
@@ -47,10 +46,8 @@ public sealed interface AdmissionResult {
     record UnknownTicket() implements AdmissionResult {}
 
     /// The result is not known yet: Redis is being rebuilt, or a write is in progress. Try again.
-    record NotReady() implements AdmissionResult {}
+    record NotReady() implements AdmissionResult, AdmissionStatus {}
 
     /// PostgreSQL or the pool's owner refused the admission. The units are free again.
     record Refused(String reason) implements AdmissionResult {}
-
-    record NotEntered() implements AdmissionResult {}
 }

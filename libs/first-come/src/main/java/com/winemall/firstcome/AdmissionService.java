@@ -99,7 +99,7 @@ public class AdmissionService {
     }
 
     /// The person's current place in the pool.
-    public AdmissionResult status(UUID poolId, UUID person) {
+    public AdmissionStatus status(UUID poolId, UUID person) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var delay = FIRST_DELAY;
         var reply = scripts.status(poolId, person);
@@ -111,10 +111,10 @@ public class AdmissionService {
             case "WAITING" -> new AdmissionResult.Waiting(reply.number(1), true);
             case "QUEUED" -> inWaitingRoom(reply);
             case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
-            case "NOT_ENTERED" -> new AdmissionResult.NotEntered();
+            case "NOT_ENTERED" -> new AdmissionStatus.NotEntered();
             case UNWRITTEN -> stored(poolId, person, new AdmissionResult.NotReady());
             // Redis does not know the pool, or only a later ticket of this person.
-            default -> stored(poolId, person, new AdmissionResult.NotEntered());
+            default -> stored(poolId, person, new AdmissionStatus.NotEntered());
         };
     }
 
@@ -199,17 +199,17 @@ public class AdmissionService {
         return writer.write(List.of(entry)).getFirst().map(AdmissionResult.Refused::new);
     }
 
-    private AdmissionResult stored(UUID poolId, UUID person, AdmissionResult otherwise) {
+    private AdmissionStatus stored(UUID poolId, UUID person, AdmissionStatus otherwise) {
         return admissions
                 .ofPerson(poolId, person)
-                .<AdmissionResult>map(row ->
+                .<AdmissionStatus>map(row ->
                         row.state() == AdmissionState.WAITING
                                 ? new AdmissionResult.NotReady()
                                 : new AdmissionResult.Admitted(row.admission(), true))
                 .orElse(otherwise);
     }
 
-    private static AdmissionResult inWaitingRoom(ScriptReply reply) {
+    private static AdmissionResult.InWaitingRoom inWaitingRoom(ScriptReply reply) {
         return new AdmissionResult.InWaitingRoom(
                 reply.number(1), reply.text(2), Duration.ofSeconds(reply.number(3)));
     }

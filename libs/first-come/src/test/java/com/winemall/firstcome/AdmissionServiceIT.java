@@ -309,7 +309,7 @@ class AdmissionServiceIT {
         awaitWares(pool, 2);
 
         assertThat(service.status(pool, waiting.get(0)))
-                .isEqualTo(new AdmissionResult.NotEntered());
+                .isEqualTo(new AdmissionStatus.NotEntered());
         assertThat(owner.unserved).doesNotContain(waiting.get(0));
         assertThat(service.status(pool, waiting.get(1)))
                 .isInstanceOf(AdmissionResult.Admitted.class);
@@ -331,7 +331,7 @@ class AdmissionServiceIT {
             await().atMost(TIMEOUT).until(() -> isDone(gone));
         }
 
-        assertThat(service.status(pool, gone)).isEqualTo(new AdmissionResult.NotEntered());
+        assertThat(service.status(pool, gone)).isEqualTo(new AdmissionStatus.NotEntered());
         assertThat(service.status(pool, next)).isEqualTo(new AdmissionResult.Waiting(1, true));
         assertThat(service.status(other, gone)).isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(count("left", pool)).isEqualTo(1);
@@ -352,7 +352,7 @@ class AdmissionServiceIT {
         transaction.executeWithoutResult(_ -> departures.handleDue(departures.batchMax()));
 
         await().atMost(TIMEOUT).until(() -> isDone(gone));
-        assertThat(service.status(pool, gone)).isEqualTo(new AdmissionResult.NotEntered());
+        assertThat(service.status(pool, gone)).isEqualTo(new AdmissionStatus.NotEntered());
     }
 
     private boolean isDone(UUID departed) {
@@ -394,7 +394,7 @@ class AdmissionServiceIT {
                 assertThat(service.status(pool, result.getKey()))
                         .isInstanceOf(
                                 isOut
-                                        ? AdmissionResult.NotEntered.class
+                                        ? AdmissionStatus.NotEntered.class
                                         : AdmissionResult.Admitted.class);
             }
         }
@@ -439,7 +439,7 @@ class AdmissionServiceIT {
 
         awaitWares(pool, 3);
         assertThat(service.status(pool, modest)).isInstanceOf(AdmissionResult.Admitted.class);
-        assertThat(service.status(pool, greedy)).isEqualTo(new AdmissionResult.NotEntered());
+        assertThat(service.status(pool, greedy)).isEqualTo(new AdmissionStatus.NotEntered());
         assertThat(count("left", pool)).isEqualTo(1);
         assertThat(owner.unserved).contains(greedy);
         assertNoDrift(pool);
@@ -698,7 +698,7 @@ class AdmissionServiceIT {
                 .isEqualTo(new AdmissionResult.UnknownTicket());
         var leaving = crowd.get(crowd.size() - 2);
         assertThat(service.leave(pool, leaving)).isEqualTo(LeaveResult.LEFT);
-        assertThat(service.status(pool, leaving)).isEqualTo(new AdmissionResult.NotEntered());
+        assertThat(service.status(pool, leaving)).isEqualTo(new AdmissionStatus.NotEntered());
         assertThat(service.enter(pool, returning(UUID.randomUUID(), last.ticket())))
                 .isEqualTo(new AdmissionResult.UnknownTicket());
         await().atMost(TIMEOUT)

@@ -122,8 +122,7 @@ public class EnterEventHandler {
                     AdmissionResult.KeyReused _,
                     AdmissionResult.UnknownTicket _,
                     AdmissionResult.NotReady _,
-                    AdmissionResult.Refused _,
-                    AdmissionResult.NotEntered _ ->
+                    AdmissionResult.Refused _ ->
                     null;
         };
     }

@@ -6,6 +6,7 @@ import com.winemall.firstcome.Admission;
 import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
+import com.winemall.firstcome.AdmissionStatus;
 import com.winemall.order.event.EnterEvent;
 import com.winemall.order.event.EnterEventHandler;
 import com.winemall.order.event.EventCache;
@@ -146,8 +147,6 @@ class EntryController {
                             "Send the last ticket that you received, or none");
             case AdmissionResult.NotReady _, AdmissionResult.Refused _ ->
                     throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, TRY_AGAIN);
-            case AdmissionResult.NotEntered _ ->
-                    throw new IllegalStateException("an entry has a result");
         };
     }
 
@@ -176,25 +175,16 @@ class EntryController {
         find(id);
         return switch (admissions.status(id, caller.id().value())) {
             case AdmissionResult.Admitted(var admission, _) -> admitted(admission);
-            case AdmissionResult.AlreadyIn(var admission) -> admitted(admission);
+
             case AdmissionResult.Waiting(var position, _) -> EntryView.waiting(position);
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
                     EntryView.queued(position, ticket, wait);
-            case AdmissionResult.NotEntered _ ->
+            case AdmissionStatus.NotEntered _ ->
                     throw new ProblemException(
                             EventProblem.ENTRY_NOT_FOUND,
                             "Your entry does not exist, or has ended");
             case AdmissionResult.NotReady _ ->
                     throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, TRY_AGAIN);
-            case AdmissionResult.SoldOut _,
-                    AdmissionResult.NotOpen _,
-                    AdmissionResult.Paused _,
-                    AdmissionResult.Closed _,
-                    AdmissionResult.TooMany _,
-                    AdmissionResult.KeyReused _,
-                    AdmissionResult.UnknownTicket _,
-                    AdmissionResult.Refused _ ->
-                    throw new IllegalStateException("not a state of an entry");
         };
     }
 

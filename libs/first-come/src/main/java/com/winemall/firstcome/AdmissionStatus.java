@@ -1,0 +1,12 @@
+package com.winemall.firstcome;
+
+/// A person's current place in a pool.
+public sealed interface AdmissionStatus
+        permits AdmissionResult.Admitted,
+                AdmissionResult.Waiting,
+                AdmissionResult.InWaitingRoom,
+                AdmissionResult.NotReady,
+                AdmissionStatus.NotEntered {
+
+    record NotEntered() implements AdmissionStatus {}
+}
