@@ -151,7 +151,7 @@ final class SimulatedStock implements SimulatedService {
                 it.quantity(),
                 it.name(),
                 it.unitPrice(),
-                it.fromLine(),
+                it.fromQueue(),
                 new State.Expired(((State.Held) it.state()).expiresAt()));
     }
 

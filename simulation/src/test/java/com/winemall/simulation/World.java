@@ -195,7 +195,7 @@ final class World {
         var account = provider.accountOf(order.id());
         boolean isKept = !order.status().isEnded();
         return (isKept ? order.status() : order.reason())
-                + (isKept && stock.holdOf(order.id()).fromLine() ? " from the queue" : "")
+                + (isKept && stock.holdOf(order.id()).fromQueue() ? " from the queue" : "")
                 + (isKept && lostItsCoupon(order) ? " at the full price" : "")
                 + (isKept && account.captured == 0 ? " for nothing" : "")
                 + (order.eventId() == null ? "" : " of an event")
@@ -207,7 +207,7 @@ final class World {
     private boolean lostItsCoupon(Order order) {
         return order.checkout().couponCode() != null
                 && !told.hasDiscount(order.id())
-                && stock.holdOf(order.id()).fromLine();
+                && stock.holdOf(order.id()).fromQueue();
     }
 
     List<String> trace() {

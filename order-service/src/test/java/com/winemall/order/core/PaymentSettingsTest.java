@@ -1,11 +1,11 @@
 package com.winemall.order.core;
 
-import java.util.List;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.settings.InvalidSetting;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PaymentSettingsTest {

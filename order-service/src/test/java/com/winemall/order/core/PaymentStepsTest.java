@@ -1,6 +1,5 @@
 package com.winemall.order.core;
 
-import com.winemall.order.core.PaymentProvider.Rejected;
 import static com.winemall.order.core.StoredOrder.DUE;
 import static com.winemall.order.core.StoredOrder.ID;
 import static com.winemall.order.core.StoredOrder.NOON;
@@ -19,6 +18,7 @@ import com.winemall.order.core.PaymentProvider.NotDone;
 import com.winemall.order.core.PaymentProvider.RefundDue;
 import com.winemall.order.core.PaymentProvider.RefundFailed;
 import com.winemall.order.core.PaymentProvider.Refunded;
+import com.winemall.order.core.PaymentProvider.Rejected;
 import com.winemall.order.core.PaymentProvider.Released;
 import com.winemall.order.payment.RememberingProvider;
 import java.util.List;
