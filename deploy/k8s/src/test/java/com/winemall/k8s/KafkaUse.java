@@ -13,7 +13,6 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The topics that a service consumes and sends to, according to its classes. Each `PollListener`
@@ -30,6 +28,7 @@ import java.util.stream.Stream;
 record KafkaUse(List<Hearing> hears, Set<String> says) {
 
     private static final String LISTENER = "com/winemall/starter/messaging/PollListener";
+    private static final String BATCH_LISTENER = "com/winemall/starter/messaging/BatchListener";
     private static final String TOPICS = "com/winemall/contracts/Topics";
     private static final String TOPIC = "com/winemall/contracts/Topic";
 
@@ -48,19 +47,13 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
     static KafkaUse of(String service, Path classes) {
         List<Hearing> hears = new ArrayList<>();
         Set<String> says = new TreeSet<>();
-        var models = models(classes);
-        Set<String> bases =
-                models.stream()
-                        .filter(model -> model.flags().has(AccessFlag.ABSTRACT))
-                        .filter(KafkaUse::isListener)
-                        .map(model -> model.thisClass().asInternalName())
-                        .collect(Collectors.toSet());
-        for (var model : models) {
+
+        for (var model : models(classes)) {
             var base = model.superclass().map(ClassEntry::asInternalName).orElse("");
-            if (bases.contains(base)) {
+            if (base.equals(BATCH_LISTENER)) {
                 hears.add(hearing(service, model, "<init>", "<init>"));
                 says.addAll(said(model, "<init>"));
-            } else if (isListener(model) && !model.flags().has(AccessFlag.ABSTRACT)) {
+            } else if (isListener(model)) {
                 hears.add(hearing(service, model, "topic", "name"));
                 says.addAll(said(model, "topic"));
             } else {
