@@ -68,6 +68,7 @@ class StaffRoles {
         administrators.lock(invitedBy);
         var member =
                 members.findByEmailKey(email.key())
+                        .flatMap(found -> members.lock(found.id().value()))
                         .orElseGet(() -> register(invitedBy, email, unknownPasswordHash));
         if (member.role() == Role.CUSTOMER) {
             sendInvitation(invitedBy, member, role);

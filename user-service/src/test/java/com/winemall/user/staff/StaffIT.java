@@ -3,6 +3,7 @@ package com.winemall.user.staff;
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.user.Api;
@@ -13,12 +14,15 @@ import java.text.ParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 
 @UserServiceTest
@@ -75,6 +79,31 @@ class StaffIT {
         assertThat(change.get("from").asString()).isEqualTo("CUSTOMER");
         assertThat(change.get("to").asString()).isEqualTo("CELLAR");
         assertThat(change.get("changedByEmail").asString()).isEqualTo("admin@winemall.local");
+    }
+
+    @Test
+    void another_role_does_not_undo_what_the_member_changes_meanwhile(
+            @Autowired TransactionOperations transaction) {
+        var member = anAdministrator();
+
+        var invited =
+                transaction.execute(_ -> {
+                    jdbc.sql("update member set name = 'Renamed' where id = ?::uuid")
+                            .param(member.id())
+                            .update();
+                    var inviting =
+                            CompletableFuture.supplyAsync(() -> invite(member.email(), "CELLAR"));
+                    await().until(() ->
+                            jdbc.sql("select exists (select from pg_locks where not granted)")
+                                    .query(Boolean.class)
+                                    .single());
+                    return inviting;
+                });
+
+        assertThat(invited.join().status()).isEqualTo(201);
+        var profile = api.get("/api/users/" + member.id(), admin);
+        assertThat(profile.text("role")).isEqualTo("CELLAR");
+        assertThat(profile.text("name")).isEqualTo("Renamed");
     }
 
     @Test
