@@ -109,8 +109,8 @@
     <winemall.classes>classes</winemall.classes>
     <!-- "containers" (by -Pcontainers) runs the same tests on Testcontainers -->
     <winemall.test.backends>embedded</winemall.test.backends>
-    <!-- Most of a test JVM's life is its start: it neither optimises nor verifies classes, and new ones cause no full collection. -->
-    <winemall.test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=384m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</winemall.test.jvm>
+    <!-- Most of a test JVM's life is its start: it neither optimises nor verifies classes, and new ones and their code cause no full collection. -->
+    <winemall.test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=384m -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</winemall.test.jvm>
     <!-- The tags of the tests that run; see the profiles "slow" and "nightly". -->
     <groups>(!slow | smoke) &amp; !nightly &amp; !timing</groups>
     <!-- Modules are built in parallel: what their tests log is in target/*-reports. -->

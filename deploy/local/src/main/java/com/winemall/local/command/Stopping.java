@@ -9,7 +9,6 @@ import java.util.concurrent.Executors;
 /// Stops parts in parallel. Parts that do not run are ignored.
 final class Stopping {
 
-    /// At its end a JVM may write its start cache, which takes whole cores and much memory.
     private static final int AT_ONCE = 5;
 
     private Stopping() {}

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /// A part that is found again by its [ProcessFile].
 final class ProcessPart implements Part {
 
-    /// A JVM may write its start cache before it ends, which takes long.
+    /// Long enough for a busy machine.
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
     private final String name;

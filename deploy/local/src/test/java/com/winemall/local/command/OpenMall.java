@@ -29,8 +29,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 /// tests are skipped if another program uses the mall's ports.
 ///
 /// Tests tagged [#ONE_PROCESS] get all services in one process, others each service in its own.
-/// `-Dmall.instances=2` starts two instances of each service. With `-Dmall.start-caches=true` the
-/// first run records start caches for later runs.
+/// `-Dmall.instances=2` starts two instances of each service.
 final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
 
     static final String ONE_PROCESS = "one-process";
@@ -168,7 +167,7 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
         private Parts parts(boolean oneProcess) {
             var settings = settings(oneProcess);
             settings.remember(home);
-            return new Parts(home, settings, Boolean.getBoolean("mall.start-caches"));
+            return new Parts(home, settings, false);
         }
 
         private static Settings settings(boolean oneProcess) {
