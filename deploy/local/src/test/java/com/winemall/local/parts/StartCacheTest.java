@@ -12,24 +12,26 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.HdrHistogram.HistogramLogProcessor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.AutoComplete;
 
-/// The program is one that comes with picocli.
+/// The program is one that comes with HdrHistogram.
 @Tag("slow")
 class StartCacheTest {
 
-    private static final String FROM_THE_CACHE = "picocli.CommandLine source: shared objects file";
+    private static final String FROM_THE_CACHE =
+            "HistogramLogProcessor source: shared objects file";
 
     @TempDir private Path directory;
 
     @Test
     void the_second_start_loads_its_classes_from_the_cache_until_a_jar_changes()
             throws IOException, URISyntaxException {
-        var picocli = AutoComplete.class.getProtectionDomain().getCodeSource().getLocation();
-        var jar = Files.copy(Path.of(picocli.toURI()), directory.resolve("program.jar"));
+        var library =
+                HistogramLogProcessor.class.getProtectionDomain().getCodeSource().getLocation();
+        var jar = Files.copy(Path.of(library.toURI()), directory.resolve("program.jar"));
         var options = List.of("-XX:+UseSerialGC", "-cp", jar.toString());
         var home = MallHome.of(directory);
         var cache = new StartCache(home, "program", options);
@@ -56,7 +58,7 @@ class StartCacheTest {
         List<String> command = new ArrayList<>(List.of(Programs.java(), "-Xlog:class+load"));
         command.addAll(options);
         command.addAll(cache.use());
-        command.addAll(List.of(AutoComplete.class.getName(), "--help"));
+        command.addAll(List.of(HistogramLogProcessor.class.getName(), "-h"));
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes(), UTF_8);
     }
