@@ -232,7 +232,7 @@ final class SimulatedOrders implements SimulatedService {
                         now(),
                         settings,
                         () -> new UUID(3, ++ids),
-                        locked.stream().map(SimulatedOrders::reloaded).toList(),
+                        locked.stream().map(Order::asStored).toList(),
                         sources);
         rules.accept(batch);
         batch.placedOrders().forEach(this::store);
@@ -262,31 +262,6 @@ final class SimulatedOrders implements SimulatedService {
             network.tell("order", order.id(), order.statusBefore(), "→", order.status());
             observer.accept(order);
         }
-    }
-
-    private static Order reloaded(Order it) {
-        return new Order(
-                new Order.Placement(
-                        it.id(),
-                        it.customerId(),
-                        it.whenOutOfStock(),
-                        it.eventId(),
-                        it.checkout(),
-                        it.placedAt(),
-                        it.waitUntil()),
-                it.bill(),
-                new Order.Progress(
-                        it.status(),
-                        it.reason(),
-                        it.position(),
-                        it.paymentDueAt(),
-                        it.cancellation(),
-                        it.dueAt(),
-                        it.sagaVersion(),
-                        it.version(),
-                        it.updatedAt()),
-                new Order.Handover(
-                        it.fulfilment(), it.shipment(), it.pickup(), it.receivedAt(), it.hold()));
     }
 
     /// Whether no timer has anything left to do.

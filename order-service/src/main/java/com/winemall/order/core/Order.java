@@ -61,6 +61,24 @@ public final class Order {
         this.updatedAt = updatedAt;
     }
 
+    /// This order as it would be read after it was stored, without the marks of its changes.
+    public Order asStored() {
+        return new Order(
+                placement,
+                bill,
+                new Progress(
+                        status,
+                        reason,
+                        position,
+                        paymentDueAt,
+                        cancellation,
+                        dueAt,
+                        sagaVersion,
+                        version,
+                        updatedAt),
+                new Handover(fulfilment, shipment, pickup, receivedAt, hold));
+    }
+
     /// A new order, of a customer's checkout.
     public static Order placed(
             OrderId id,

@@ -133,7 +133,7 @@ public final class StoredOrder {
                         now,
                         new OrderSettings(TIMES, fulfilment, PAYMENTS, mode),
                         () -> new UUID(2, ++ids),
-                        List.of(reloaded()),
+                        List.of(order.asStored()),
                         sources);
         var result = rule.apply(batch.get(ID));
         batch.changedOrders().forEach(it -> order = it);
@@ -143,32 +143,6 @@ public final class StoredOrder {
         batch.changedRefunds().forEach(it -> refunds.put(it.id(), it));
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         return result;
-    }
-
-    private Order reloaded() {
-        var it = order;
-        return new Order(
-                new Order.Placement(
-                        it.id(),
-                        it.customerId(),
-                        it.whenOutOfStock(),
-                        it.eventId(),
-                        it.checkout(),
-                        it.placedAt(),
-                        it.waitUntil()),
-                it.bill(),
-                new Order.Progress(
-                        it.status(),
-                        it.reason(),
-                        it.position(),
-                        it.paymentDueAt(),
-                        it.cancellation(),
-                        it.dueAt(),
-                        it.sagaVersion(),
-                        it.version(),
-                        it.updatedAt()),
-                new Order.Handover(
-                        it.fulfilment(), it.shipment(), it.pickup(), it.receivedAt(), it.hold()));
     }
 
     StoredOrder then(Consumer<LockedOrder> rule) {
