@@ -149,13 +149,13 @@ final class Programs {
     }
 
     private List<String> allInOneOptions() {
+        var options = options(heap(96, 288, 768), app(ALL_IN_ONE).classPath());
         // With fewer than four processors the JVM has one thread that optimises code. Under load it
         // would need five minutes for that of all services.
-        var compilers =
-                Runtime.getRuntime().availableProcessors() < 4
-                        ? new String[] {"-XX:CICompilerCount=3"}
-                        : new String[0];
-        return options(heap(96, 288, 768), app(ALL_IN_ONE).classPath(), compilers);
+        if (Runtime.getRuntime().availableProcessors() < 4) {
+            options.addFirst("-XX:CICompilerCount=3");
+        }
+        return options;
     }
 
     private static List<String> kafkaOptions() {
