@@ -1,6 +1,7 @@
 package com.winemall.order.event.allocation;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.event.RoundRobin;
 import com.winemall.order.event.allocation.LogEntry.Action;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,8 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,37 +94,34 @@ public final class Holdings {
         return units(it -> it.state() == Draw.State.UNPAID || it.state() == Draw.State.ENDING) == 0;
     }
 
-    /// Deals units to the wishes: one to each in the order of the list, then a second one, and so
-    /// on. A later call goes on where the last one stopped. A customer who has cancelled a granted
-    /// order, or has not paid it, gets no more.
+    /// Deals units to the wishes by [RoundRobin], in the order of the list. A customer who has
+    /// cancelled a granted order, or has not paid it, gets no more.
     ///
     /// @return the units for each customer, in the order of the list
     Map<CustomerId, Integer> deal(int units) {
-        var turns =
-                new PriorityQueue<>(
-                        Comparator.comparingInt(Turn::granted)
-                                .thenComparingInt(turn -> turn.share().position()));
-        for (var share : shares.values()) {
-            var customer = share.customerId();
-            var lapsed = last(customer, it -> it.action() == Action.GRANTED && !it.isLive());
-            if (!share.hasLeft() && lapsed.isEmpty()) {
-                turns.add(new Turn(share, drawn(customer, Action.GRANTED)));
-            }
-        }
-        Map<Share, Integer> dealt = new TreeMap<>(Comparator.comparingInt(Share::position));
-        int left = units;
-        while (left > 0 && !turns.isEmpty()) {
-            var turn = turns.remove();
-            if (turn.granted() < turn.share().wished()) {
-                dealt.merge(turn.share(), 1, Integer::sum);
-                turns.add(new Turn(turn.share(), turn.granted() + 1));
-                left--;
-            }
-        }
+        var waiting =
+                shares.values().stream()
+                        .filter(this::canBeGranted)
+                        .sorted(Comparator.comparingInt(Share::position))
+                        .toList();
+        var dealt =
+                RoundRobin.deal(
+                        waiting.stream().mapToInt(Share::wished).toArray(),
+                        waiting.stream()
+                                .mapToInt(it -> drawn(it.customerId(), Action.GRANTED))
+                                .toArray(),
+                        units);
         Map<CustomerId, Integer> byCustomer = new LinkedHashMap<>();
-        dealt.forEach((share, quantity) -> byCustomer.put(share.customerId(), quantity));
+        for (int i = 0; i < dealt.length; i++) {
+            if (dealt[i] > 0) {
+                byCustomer.put(waiting.get(i).customerId(), dealt[i]);
+            }
+        }
         return byCustomer;
     }
 
-    private record Turn(Share share, int granted) {}
+    private boolean canBeGranted(Share share) {
+        var lapsed = last(share.customerId(), it -> it.action() == Action.GRANTED && !it.isLive());
+        return !share.hasLeft() && lapsed.isEmpty();
+    }
 }

@@ -7,6 +7,7 @@ import com.winemall.order.core.Order;
 import com.winemall.order.core.OrderTimes;
 import com.winemall.order.event.CallOffs;
 import com.winemall.order.event.Leftovers;
+import com.winemall.order.event.RoundRobin;
 import com.winemall.order.event.SaleEvent;
 import com.winemall.order.ordering.PlaceOrderHandler;
 import com.winemall.starter.FreshIds;
@@ -62,7 +63,7 @@ class WishRound implements Leftovers {
                         .toList();
         var allowed = placing.unitsAllowed(whole);
         var shares =
-                shares(
+                RoundRobin.deal(
                         whole.stream()
                                 .mapToInt(order -> Objects.requireNonNull(allowed.get(order.id())))
                                 .toArray(),
@@ -80,22 +81,6 @@ class WishRound implements Leftovers {
                 .addKeyValue("quantity", IntStream.of(shares).sum())
                 .log("wishes granted");
         return true;
-    }
-
-    /// One unit for each wish in turn, so that a large one does not take all.
-    static int[] shares(int[] wished, int units) {
-        var shares = new int[wished.length];
-        int left = units;
-        int most = IntStream.of(wished).max().orElse(0);
-        for (int round = 0; round < most; round++) {
-            for (int i = 0; i < wished.length && left > 0; i++) {
-                if (wished[i] > round) {
-                    shares[i]++;
-                    left--;
-                }
-            }
-        }
-        return shares;
     }
 
     private Order order(OrderId id, Wish wish, int quantity, SaleEvent event) {
