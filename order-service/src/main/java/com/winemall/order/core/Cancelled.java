@@ -8,6 +8,6 @@ public sealed interface Cancelled {
 
     record Already(Order order) implements Cancelled {}
 
-    /// The order has been shipped, or has ended for another reason.
-    record NotPossible(Order order) implements Cancelled {}
+    /// The order has been packed or shipped, or has ended for another reason.
+    record NotPossible(Order order, String detail) implements Cancelled {}
 }

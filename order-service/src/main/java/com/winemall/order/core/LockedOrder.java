@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// are decided here; the other rules are grouped by their subject.
 public record LockedOrder(Order order, OrderBatch batch) {
 
+    static final String PACKED = "The order is packed. Ask the shop to cancel it";
+
     public PaymentRules payment() {
         return new PaymentRules(order, batch);
     }
@@ -152,7 +154,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
     /// Cancels an order that was not shipped, or asks the saga to while it is still deciding.
     public Cancelled cancel(Order.Cancellation wanted) {
         if (order.needsStaffFor(wanted)) {
-            return new Cancelled.NotPossible(order);
+            return new Cancelled.NotPossible(order, PACKED);
         }
         if (order.status().isCancellableAtOnce()) {
             end(wanted.reason(), wanted.note());
@@ -165,7 +167,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
         }
         return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
                 ? new Cancelled.Already(order)
-                : new Cancelled.NotPossible(order);
+                : new Cancelled.NotPossible(order, "The order is " + order.status());
     }
 
     /// Cancels an order of a deleted account, unless it is paid and can be sent. One that would be

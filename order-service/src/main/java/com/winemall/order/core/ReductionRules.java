@@ -20,7 +20,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
             return notPossible("The order is " + order.status());
         }
         if (order.needsStaffFor(why)) {
-            return notPossible("The order is packed. Ask the shop to cancel it");
+            return notPossible(LockedOrder.PACKED);
         }
         var split = Split.of(order.lines(), lines, true).orElse(null);
         if (split == null) {

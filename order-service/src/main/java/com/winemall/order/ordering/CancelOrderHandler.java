@@ -40,7 +40,7 @@ public class CancelOrderHandler {
     public Optional<Cancelled> handle(
             OrderId id, CustomerId who, boolean operator, @Nullable String note) {
         var outcome = cancel(id, who, operator, note);
-        if (outcome.orElse(null) instanceof Cancelled.NotPossible(var order)
+        if (outcome.orElse(null) instanceof Cancelled.NotPossible(var order, _)
                 && order.status() == OrderStatus.PAYING) {
             awaitPayment(order);
             return cancel(id, who, operator, note);

@@ -86,12 +86,8 @@ class CancellationController {
         return switch (outcome) {
             case Cancelled.Done(var order) -> accepted(caller, order);
             case Cancelled.Already(var order) -> accepted(caller, order);
-            case Cancelled.NotPossible(var order) ->
-                    throw notCancellable(
-                            order,
-                            order.status() == OrderStatus.PREPARING
-                                    ? "The order is packed. Ask the shop to cancel it"
-                                    : "The order is " + order.status());
+            case Cancelled.NotPossible(var order, var detail) ->
+                    throw notCancellable(order, detail);
         };
     }
 

@@ -28,8 +28,7 @@ public interface OrderProblem {
             new Problem("FULFILMENT_MISSING", 409, "The order has no address yet");
     Problem ORDER_ON_HOLD = new Problem("ORDER_ON_HOLD", 409, "The order must not be sent");
     Problem ORDER_PACKED = new Problem("ORDER_PACKED", 409, "The order is packed already");
-    static final Problem ADDRESS_CHANGED =
-            new Problem("ADDRESS_CHANGED", 409, "The address was changed");
+    Problem ADDRESS_CHANGED = new Problem("ADDRESS_CHANGED", 409, "The address was changed");
     Problem WRONG_CODE = new Problem("WRONG_CODE", 422, "The code is wrong");
     Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The order's status does not allow this");
