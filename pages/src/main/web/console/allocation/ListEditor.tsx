@@ -1,12 +1,12 @@
 import { useEffect, useId, useState } from "preact/hooks";
 import { Change } from "../../common/Change";
-import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { day, money, number, time } from "../../common/format";
 import { Away, call, get, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import type { Allocation, CheckedRow, ListedShare, SuggestedList } from "../api";
 import { Table } from "../Board";
+import { FileFailure } from "../FileFailure";
 import { FileField } from "../stock/FileField";
 import { textOf } from "../stock/WineFile";
 import { text } from "../text";
@@ -80,7 +80,7 @@ export function ListEditor({ allocation, shares, saved }: Props) {
         </Change>
       </div>
       <div class="stack">
-        <Errors of={checked.problem} />
+        <FileFailure of={checked.problem} />
         {checked.rows && (
           <Preview allocation={allocation} shares={shares} rows={checked.rows} saved={saved} />
         )}
@@ -167,7 +167,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
           ))}
         </tbody>
       </Table>
-      <Errors of={problem} />
+      <FileFailure of={problem} />
       {sum <= most && good.length > 0 && (
         <div class="row">
           <button
@@ -188,19 +188,3 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
     </>
   );
 }
-
-const Errors = ({ of: problem }: { of: Problem | undefined }) => (
-  <>
-    <Failure of={problem} />
-    {problem?.errors && (
-      <ul lang="en">
-        {problem.errors.map(({ row, field, message }) => (
-          <li>
-            {row && `${row}, `}
-            {field}: {message}
-          </li>
-        ))}
-      </ul>
-    )}
-  </>
-);

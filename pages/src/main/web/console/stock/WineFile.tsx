@@ -1,11 +1,11 @@
 import { withVintage } from "../../common/pictures";
 import { useState } from "preact/hooks";
-import { Failure } from "../../common/Failure";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import type { ImportedWines } from "../api";
 import { download } from "../download";
+import { FileFailure } from "../FileFailure";
 import { Section } from "../Section";
 import { Table } from "../Board";
 import { text } from "../text";
@@ -57,17 +57,7 @@ export function WineFile() {
           hint={text.wineFileDetail}
           onChoose={(chosen) => void preview(chosen)}
         />
-        <Failure of={problem} />
-        {problem?.errors && (
-          <ul lang="en">
-            {problem.errors.map(({ row, field, message }) => (
-              <li>
-                {row && `${row}, `}
-                {field}: {message}
-              </li>
-            ))}
-          </ul>
-        )}
+        <FileFailure of={problem} />
         {result && !problem && (
           <>
             <p role="status">
