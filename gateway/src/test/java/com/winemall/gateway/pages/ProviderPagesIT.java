@@ -57,6 +57,8 @@ class ProviderPagesIT {
         shop.providers.isLinked = true;
         visitKakao(page, "/account", "code=c&state=s");
 
+        // The page before has a password field too.
+        assertThat(button(page, "Connect and sign in")).isVisible();
         page.getByLabel("Password").fill(FakeShop.PASSWORD);
         button(page, "Connect and sign in").click();
         page.getByText("Connected with Kakao").click();

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SameSiteAttribute;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -235,6 +236,14 @@ class StorefrontIT {
         wine.put("available", 0);
         shop.releases.events.clear();
         shop.releases.add("soon", wine, Duration.ofDays(1));
+        // For pages, the gateway keeps the list of an earlier test for a second.
+        var asPage = RequestOptions.create().setHeader("Sec-Fetch-Site", "same-origin");
+        await().pollInSameThread()
+                .until(() ->
+                        page.request()
+                                .get(address + "/api/events", asPage)
+                                .text()
+                                .contains("soon"));
 
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
 
