@@ -38,9 +38,5 @@ export function LaterPage({ name, params }: { name: keyof typeof laterPages; par
   return <Page {...params} />;
 }
 
-/** A part of a page, which appears once it is downloaded. */
-export function LaterPart({ name }: { name: "openAllocations" }) {
-  const pages = download.use();
-  const Part = typeof pages === "object" && pages[name];
-  return Part ? <Part /> : null;
-}
+/** Undefined until they are downloaded. */
+export const useLaterPages = () => download.use();

@@ -1,7 +1,7 @@
 import { messages } from "../../messages";
 import type { OwnAllocation } from "../../common/api";
 import { Page } from "../../common/Page";
-import { useLoaded } from "../../common/useLoaded";
+import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";
 import { AllocationCard } from "./AllocationCard";
 
@@ -22,8 +22,7 @@ export function AllocationsPage() {
 }
 
 /** For the first page: those about which the customer can still decide, or has to pay. */
-export function OpenAllocations() {
-  const { data = [], reload } = useLoaded<OwnAllocation[]>("/api/allocations/me");
+export function OpenAllocations({ data = [], reload }: Loaded<OwnAllocation[]>) {
   return (
     <>
       {data

@@ -1,11 +1,11 @@
 import { useRef } from "preact/hooks";
 import { messages } from "../../messages";
-import type { Api, PageOf, SaleEvent, Wine } from "../../common/api";
+import type { Api, OwnAllocation, PageOf, SaleEvent, Wine } from "../../common/api";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { isLoggedIn } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import { LaterPart } from "../LaterPage";
+import { useLaterPages } from "../LaterPage";
 import { Unloaded } from "../Unloaded";
 import { Filters, searchOf } from "./Filters";
 import { ProductCard } from "./ProductCard";
@@ -34,6 +34,9 @@ export function ShelfPage() {
     .sort((a, b) => a.startsAt.localeCompare(b.startsAt));
   const first = releases.find(({ status }) => status !== "SOLD_OUT");
   const released = useLoaded<Wine>(first && `/api/products/${first.productId}`);
+  const hasCards = !isSearching && isLoggedIn();
+  const allocations = useLoaded<OwnAllocation[]>(hasCards ? "/api/allocations/me" : undefined);
+  const later = useLaterPages();
   if (!wines.data) return <Unloaded loaded={wines} />;
   if (!events.data) return <Unloaded loaded={events} />;
 
@@ -43,13 +46,18 @@ export function ShelfPage() {
   // A picture or a longer name that came later would push the wines down.
   if (next && !wineOfNext && !released.data && !released.problem)
     return <Unloaded loaded={released} />;
+  // So would the card of an allocation.
+  const areCardsKnown = allocations.data
+    ? allocations.data.length === 0 || later
+    : allocations.problem || allocations.isAway;
+  if (hasCards && !areCardsKnown) return <Unloaded loaded={allocations} />;
 
   const Heading = next ? "h2" : "h1";
   const text = messages.shelf;
 
   return (
     <Page title={text.title}>
-      {!isSearching && isLoggedIn() && <LaterPart name="openAllocations" />}
+      {hasCards && typeof later === "object" && <later.openAllocations {...allocations} />}
       {next && <ReleaseBanner event={next} wine={wineOfNext} />}
       <section class="stack wide" aria-labelledby="wines">
         <Filters>
