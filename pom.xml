@@ -61,6 +61,7 @@
     <picocli.version>4.7.7</picocli.version>
     <stripe.version>33.3.0</stripe.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <zxing.version>3.5.4</zxing.version>
 
     <!-- the pages -->
     <marked.version>18.1.3</marked.version>
@@ -312,7 +313,7 @@
         <version>${fastexcel.version}</version>
       </dependency>
       <dependency>
-        <!-- Only for tests: reads our spreadsheets, and formats their cells as Excel does. -->
+        <!-- Reads the workbooks of carriers, and in tests our own. -->
         <groupId>org.apache.poi</groupId>
         <artifactId>poi-ooxml</artifactId>
         <version>${poi.version}</version>

@@ -956,6 +956,9 @@ components:
             items:
               $ref: "#/components/schemas/OrderLine"
             description: refunded units that are not sold again; absent if there are none
+          message:
+            type: string
+            description: what an operator wrote for the customer
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -974,6 +977,7 @@ components:
             writtenOff:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
+            message: Cancelled as you asked.
         - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -2253,6 +2257,9 @@ components:
           at:
             type: string
             format: date-time
+          message:
+            type: string
+            description: what an operator wrote for the customer
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2275,6 +2282,7 @@ components:
             couponProblem: BELOW_MINIMUM
             note: was told on the telephone
             at: "2026-01-02T03:04:05.006007Z"
+            message: We are sorry.
         - name: bare
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"

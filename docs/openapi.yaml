@@ -328,6 +328,48 @@ paths:
           $ref: "#/components/responses/Problem"
       tags:
       - Fulfilment
+  /api/closure:
+    delete:
+      operationId: closureRemove
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Closure
+    get:
+      operationId: closureFind
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClosureView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Closure
+    put:
+      operationId: closureSet
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewClosure"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClosureView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Closure
   /api/coupon-campaigns:
     get:
       operationId: campaignList
@@ -1837,6 +1879,39 @@ paths:
           $ref: "#/components/responses/Problem"
       tags:
       - Notification
+  /api/notifications/new-order-recipients:
+    get:
+      operationId: newOrderRecipientFind
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Recipients"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - NewOrderRecipient
+    put:
+      operationId: newOrderRecipientReplace
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Recipients"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Recipients"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - NewOrderRecipient
   /api/notifications/suppressions:
     get:
       operationId: suppressionList
@@ -3901,6 +3976,35 @@ paths:
           $ref: "#/components/responses/Problem"
       tags:
       - Provider
+  /api/shipments/imports:
+    post:
+      operationId: shipmentImportImportFile
+      parameters:
+      - in: query
+        name: carrier
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 0
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportedShipments"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - ShipmentImport
   /api/staff:
     get:
       operationId: staffStaff
@@ -4821,6 +4925,10 @@ components:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
           minItems: 1
+        message:
+          type: string
+          maxLength: 500
+          minLength: 0
         reason:
           type: string
           maxLength: 500
@@ -5044,6 +5152,44 @@ components:
           type: boolean
       required:
       - reason
+    Closure:
+      type: object
+      properties:
+        from:
+          type: string
+          format: date-time
+        message:
+          $ref: "#/components/schemas/LocalizedText"
+        until:
+          type: string
+          format: date-time
+      required:
+      - from
+      - message
+      - until
+    ClosureMessage:
+      type: object
+      properties:
+        en:
+          type: string
+          maxLength: 300
+          minLength: 0
+        ko:
+          type: string
+          maxLength: 300
+          minLength: 0
+      required:
+      - en
+      - ko
+    ClosureView:
+      type: object
+      properties:
+        closed:
+          type: boolean
+        closure:
+          $ref: "#/components/schemas/Closure"
+      required:
+      - closed
     Code:
       type: object
       properties:
@@ -5594,6 +5740,55 @@ components:
       - created
       - rows
       - unchanged
+    ImportedParcel:
+      type: object
+      properties:
+        order:
+          type: string
+        orderId:
+          type: string
+          format: uuid
+        orderStatus:
+          type: string
+          enum:
+          - PENDING
+          - RESERVED
+          - NOTPAYED
+          - PAYING
+          - PREPARING
+          - SHIPPING
+          - DELIVERED
+          - READY
+          - COLLECTED
+          - STOCK_OUT
+          - TIMEOUT
+          - CANCELLED
+        result:
+          type: string
+          enum:
+          - SHIPPED
+          - UNCHANGED
+          - UNKNOWN_ORDER
+          - AMBIGUOUS_ORDER
+          - NO_NUMBER
+          - DAMAGED_NUMBER
+          - NO_CARRIER
+          - TOO_MANY_PARCELS
+          - SHIPPED_OTHERWISE
+          - WRONG_STATUS
+          - ON_HOLD
+          - PICKUP
+          - ADDRESS_CHANGED
+        row:
+          type: integer
+          format: int32
+        trackingNumber:
+          type: string
+      required:
+      - order
+      - result
+      - row
+      - trackingNumber
     ImportedRow:
       type: object
       properties:
@@ -5615,6 +5810,19 @@ components:
       required:
       - name
       - row
+    ImportedShipments:
+      type: object
+      properties:
+        rows:
+          type: array
+          items:
+            $ref: "#/components/schemas/ImportedParcel"
+        shipped:
+          type: integer
+          format: int64
+      required:
+      - rows
+      - shipped
     Invitation:
       type: object
       properties:
@@ -6172,6 +6380,20 @@ components:
           pattern: "[\\P{Cc}\\r\\n]*"
       required:
       - message
+    NewClosure:
+      type: object
+      properties:
+        from:
+          type: string
+          format: date-time
+        message:
+          $ref: "#/components/schemas/ClosureMessage"
+        until:
+          type: string
+          format: date-time
+      required:
+      - message
+      - until
     NewEntry:
       type: object
       properties:
@@ -6584,6 +6806,10 @@ components:
         addressChangedAt:
           type: string
           format: date-time
+        cancellationMessage:
+          type: string
+        cancellationNote:
+          type: string
         couponCode:
           type: string
         customerId:
@@ -7659,6 +7885,10 @@ components:
     Reason:
       type: object
       properties:
+        message:
+          type: string
+          maxLength: 500
+          minLength: 0
         reason:
           type: string
           maxLength: 500
@@ -7672,6 +7902,20 @@ components:
           type: string
       required:
       - receipt
+    Recipients:
+      type: object
+      properties:
+        addresses:
+          type: array
+          items:
+            type: string
+            format: email
+            maxLength: 254
+            minLength: 0
+          maxItems: 5
+          minItems: 0
+      required:
+      - addresses
     RecoveryCodes:
       type: object
       properties:
@@ -8421,9 +8665,15 @@ components:
     TimelineEntry:
       type: object
       properties:
+        amount:
+          type: integer
+          format: int64
         at:
           type: string
           format: date-time
+        bottles:
+          type: integer
+          format: int32
         detail:
           type: string
         outcome:

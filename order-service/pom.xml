@@ -53,7 +53,6 @@
     <dependency>
       <groupId>org.apache.poi</groupId>
       <artifactId>poi-ooxml</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.portone</groupId>

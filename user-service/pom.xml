@@ -26,7 +26,7 @@
       <!-- QR codes. -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
-      <version>3.5.4</version>
+      <version>${zxing.version}</version>
     </dependency>
     <dependency>
       <!-- Spring Security's Argon2 encoder is written with it. -->

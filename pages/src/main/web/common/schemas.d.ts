@@ -96,6 +96,7 @@ export interface components {
         };
         Cancellation: {
             lines?: components["schemas"]["RequestedLine"][];
+            message?: string;
             reason?: string;
         };
         ChangeEmail: {
@@ -160,6 +161,19 @@ export interface components {
         CloseCampaign: {
             reason: string;
             revoke?: boolean;
+        };
+        Closure: {
+            from: string;
+            message: components["schemas"]["LocalizedText"];
+            until: string;
+        };
+        ClosureMessage: {
+            en: string;
+            ko: string;
+        };
+        ClosureView: {
+            closed: boolean;
+            closure?: components["schemas"]["Closure"];
         };
         Code: {
             code: string;
@@ -330,12 +344,24 @@ export interface components {
             rows: components["schemas"]["ImportedRow"][];
             unchanged: number;
         };
+        ImportedParcel: {
+            order: string;
+            orderId?: string;
+            orderStatus?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+            result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED";
+            row: number;
+            trackingNumber: string;
+        };
         ImportedRow: {
             changes?: components["schemas"]["ChangedCell"][];
             id?: string;
             name: string;
             row: number;
             vintage?: number;
+        };
+        ImportedShipments: {
+            rows: components["schemas"]["ImportedParcel"][];
+            shipped: number;
         };
         Invitation: {
             email: string;
@@ -489,6 +515,11 @@ export interface components {
         NewCallOff: {
             message: string;
         };
+        NewClosure: {
+            from?: string;
+            message: components["schemas"]["ClosureMessage"];
+            until: string;
+        };
         NewEntry: {
             quantity?: number;
         };
@@ -594,6 +625,8 @@ export interface components {
         };
         OrderView: {
             addressChangedAt?: string;
+            cancellationMessage?: string;
+            cancellationNote?: string;
             couponCode?: string;
             customerId?: string;
             deliveryCost: number;
@@ -910,10 +943,14 @@ export interface components {
             name: string;
         };
         Reason: {
+            message?: string;
             reason: string;
         };
         Receipt: {
             receipt: string;
+        };
+        Recipients: {
+            addresses: string[];
         };
         RecoveryCodes: {
             recoveryCodes: string[];
@@ -1134,7 +1171,9 @@ export interface components {
             quantity?: number;
         };
         TimelineEntry: {
+            amount?: number;
             at: string;
+            bottles?: number;
             detail: string;
             outcome: "DONE" | "WAITING" | "REFUSED" | "ENDED";
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED";

@@ -57,6 +57,8 @@ class RoutesIT {
         "POST,   /api/payments/notifications,             order-service",
         "GET,    /api/payments/differences,               order-service",
         "POST,   /api/orders/1/shipment,                  order-service",
+        "POST,   /api/shipments/imports,                  order-service",
+        "PUT,    /api/closure,                            order-service",
         "POST,   /api/orders/1/delivery,                  order-service",
         "POST,   /api/events,                             order-service",
         "POST,   /api/events/1/open,                      order-service",

@@ -25,6 +25,8 @@ public class NotificationApplication {
         return requests ->
                 requests.requestMatchers("/api/notifications/mine")
                         .authenticated()
+                        .requestMatchers("/api/notifications/new-order-recipients")
+                        .hasRole("ADMIN")
                         .requestMatchers("/api/notifications/**")
                         .hasRole("SUPPORT")
                         .requestMatchers(

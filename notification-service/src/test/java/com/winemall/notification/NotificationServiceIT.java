@@ -67,12 +67,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
+import org.springframework.test.web.servlet.client.StatusAssertions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -288,6 +290,58 @@ class NotificationServiceIT {
         await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(SES.mailsTo(address).getLast().text()).contains("You did not pick it up by");
         awaitListed(order, "WITHDRAWN");
+    }
+
+    @Test
+    void the_mail_about_a_cancellation_has_the_words_for_the_customer_and_not_the_note() {
+        USERS.send(registered("Jane", "en"));
+
+        OUTCOMES.send(
+                new OrderCanceled(
+                        order,
+                        3,
+                        customer,
+                        CancelReason.OPERATOR,
+                        List.of(),
+                        null,
+                        "fraud?",
+                        DUE,
+                        "Please call us."));
+
+        assertThat(awaitMail().text()).contains("Please call us.").doesNotContain("fraud");
+    }
+
+    @Test
+    void staff_who_want_it_get_one_mail_for_each_paid_order() {
+        USERS.send(registered("Jane", "en"));
+        var cellar = "cellar-" + address;
+        var paid = new OrderEvent.OrderPaid(order, 5, customer, 2, 170_000, DUE, null);
+        setRecipients("[\"no address\"]").isBadRequest();
+        setRecipients("[\"%s\",\"%s\"]".formatted(cellar, "Cellar-" + address)).isOk();
+
+        ORDERS.send(paid);
+        ORDERS.send(paid);
+        await().until(() -> !SES.mailsTo(cellar).isEmpty());
+        setRecipients("[]").isOk();
+        ORDERS.send(new OrderEvent.OrderPaid(newOrder(), 5, customer, 1, 1_000, DUE, null));
+        await().until(() -> SES.mailsTo(address).size() == 2);
+
+        assertThat(SES.mailsTo(cellar).getFirst().text()).contains(order.number());
+        assertThat(
+                        jdbc.sql("select count(*) from mail where kind = 'NEW_ORDER'")
+                                .query(Long.class)
+                                .single())
+                .isEqualTo(1);
+    }
+
+    private StatusAssertions setRecipients(String addresses) {
+        return http.put()
+                .uri("/api/notifications/new-order-recipients")
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                .contentType(MediaType.APPLICATION_JSON)
+                .body("{\"addresses\":" + addresses + "}")
+                .exchange()
+                .expectStatus();
     }
 
     @Test

@@ -60,6 +60,7 @@ public class OrderApplication {
                             "/api/orders/*/shipment",
                             "/api/orders/*/delivery",
                             "/api/carriers",
+                            "/api/shipments/imports",
                             "/api/pickups")
                     .hasRole("CELLAR");
             requests.requestMatchers(HttpMethod.POST, "/api/orders/*/refunds").hasRole("SUPPORT");
@@ -88,6 +89,8 @@ public class OrderApplication {
                                     "/api/events/*/holders",
                                     "/api/events/*/wishes"))
                     .hasRole("ADMIN");
+            requests.requestMatchers(AccessRules.reading("/api/closure")).permitAll();
+            requests.requestMatchers("/api/closure").hasRole("ADMIN");
             requests.requestMatchers("/api/allocations/me").authenticated();
             requests.requestMatchers("/api/allocations/**", "/api/events/*/allocations/**")
                     .hasRole("ADMIN");

@@ -99,7 +99,7 @@ final class SimulatedOrchestrator implements SimulatedService {
         var saga = sagas.get(order);
         if (saga != null) {
             network.tell("operator", action, order);
-            decide(saga, new OperatorRequest(order, action, "operator", "trying"))
+            decide(saga, new OperatorRequest(order, action, "operator", "trying", null))
                     .forEach(sent -> following.throughOutbox(to(sent), sent));
             if (action == OperatorAction.CANCEL && !saga.equals(sagas.get(order))) {
                 cancelledByOperator.add(order);

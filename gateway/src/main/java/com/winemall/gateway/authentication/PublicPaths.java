@@ -25,6 +25,7 @@ final class PublicPaths {
                     "/api/coupon-campaigns/*",
                     "/api/coupon-campaigns/*/statistics",
                     "/api/fulfilment",
+                    "/api/closure",
                     "/api/login-providers",
                     "/.well-known/**",
                     "/docs/**");

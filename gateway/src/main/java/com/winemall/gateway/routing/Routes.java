@@ -56,7 +56,8 @@ class Routes {
         add(ORDER_SERVICE, EXPORT, Routes::isForFile, "/api/orders");
         add(ORDER_SERVICE, ORDINARY, "/api/orders/**", "/api/stores/**");
         add(ORDER_SERVICE, ORDINARY, "/api/fulfilment", "/api/pickups", "/api/withdrawals/**");
-        add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers");
+        add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers", "/api/closure");
+        add(ORDER_SERVICE, OPERATIONS, "/api/shipments/imports");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/open", EVENT + "/close");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/pause", EVENT + "/resume");
         add(ORDER_SERVICE, ENTRY, EVENT + "/entries");

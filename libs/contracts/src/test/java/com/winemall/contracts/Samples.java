@@ -250,7 +250,8 @@ final class Samples {
                         CancelReason.OPERATOR,
                         "customer called: 주소를 잘못 적음",
                         AT,
-                        WRITTEN_OFF));
+                        WRITTEN_OFF,
+                        "Cancelled as you asked."));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderReduced(
@@ -372,7 +373,8 @@ final class Samples {
                         List.of(ONE_LEFT),
                         CouponProblem.BELOW_MINIMUM,
                         "was told on the telephone",
-                        AT));
+                        AT,
+                        "We are sorry."));
         add(
                 Topics.ORDER_OUTCOMES,
                 "bare",

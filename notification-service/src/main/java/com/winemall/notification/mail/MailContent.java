@@ -110,11 +110,13 @@ public sealed interface MailContent {
     /// words: the address may be another person's, and text can carry a link.
     ///
     /// @param notCollectedBy if the customer did not collect the order by then
+    /// @param message what staff wrote for the customer
     record OrderCanceled(
             OrderId orderId,
             CancelReason reason,
             @Nullable CouponProblem couponProblem,
-            @Nullable Instant notCollectedBy)
+            @Nullable Instant notCollectedBy,
+            @Nullable String message)
             implements AboutOrder {}
 
     /// @param paymentDueAt absent if the customer had not been told it
@@ -211,6 +213,22 @@ public sealed interface MailContent {
     record OrderRefunded(
             OrderId orderId, Amount amount, @Nullable String settlement, @Nullable String message)
             implements AboutOrder {}
+
+    /// For staff who want it. Nothing in it is about the customer.
+    ///
+    /// @param storeName where it is collected; absent if it is sent, or staff decide
+    record NewOrder(
+            OrderId orderId,
+            Amount total,
+            List<OrderAccepted.Line> lines,
+            @Nullable LocalizedText storeName,
+            boolean toAddress)
+            implements MailContent {
+
+        public NewOrder {
+            lines = List.copyOf(lines);
+        }
+    }
 
     /// For the merchant.
     record RefundFailed(OrderId orderId, Amount amount, String reason) implements MailContent {}

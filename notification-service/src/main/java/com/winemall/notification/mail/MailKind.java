@@ -33,6 +33,7 @@ public enum MailKind {
     PASSWORD_RESET(MailContent.PasswordReset.class),
     STAFF_INVITATION(MailContent.StaffInvitation.class),
     DEAD_LETTERS(MailContent.DeadLetters.class),
+    NEW_ORDER(MailContent.NewOrder.class),
     REFUND_FAILED(MailContent.RefundFailed.class),
     PAYMENT_DISPUTED(MailContent.PaymentDisputed.class),
     RESTOCK(MailContent.Restock.class),

@@ -105,6 +105,19 @@ final class OrderMails {
                 : null;
     }
 
+    static MailContent newOrder(OrderEvent.OrderPaid paid) {
+        var purchase = paid.purchase();
+        var total = new Amount(paid.total());
+        return purchase == null
+                ? new MailContent.NewOrder(paid.orderId(), total, List.of(), null, false)
+                : new MailContent.NewOrder(
+                        paid.orderId(),
+                        total,
+                        lines(purchase.lines()),
+                        purchase.storeName(),
+                        purchase.toAddress());
+    }
+
     /// Null if mail programs could turn a part into a link: customers type the address themselves,
     /// and may have signed up with another person's mailbox.
     private static @Nullable String withoutLink(@Nullable String address) {
@@ -227,7 +240,8 @@ final class OrderMails {
                             canceled.orderId(),
                             canceled.reason(),
                             canceled.couponProblem(),
-                            missed);
+                            missed,
+                            canceled.message());
         };
     }
 

@@ -27,13 +27,20 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
     private final Mails mails;
     private final MailSettings settings;
     private final Merchant merchant;
+    private final NewOrderRecipients recipients;
     private final Clock clock;
 
-    OrderProgressListener(Mails mails, MailSettings settings, Merchant merchant, Clock clock) {
+    OrderProgressListener(
+            Mails mails,
+            MailSettings settings,
+            Merchant merchant,
+            NewOrderRecipients recipients,
+            Clock clock) {
         super(Topics.ORDER_EVENTS, "orders");
         this.mails = mails;
         this.settings = settings;
         this.merchant = merchant;
+        this.recipients = recipients;
         this.clock = clock;
     }
 
@@ -48,7 +55,11 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
                 events.stream()
                         .flatMap(OrderProgressListener::settled)
                         .collect(Collectors.toSet()));
-        mails.write(events.stream().flatMap(this::mails).toList());
+        mails.write(
+                Stream.concat(
+                                events.stream().flatMap(this::mails),
+                                newOrders(only(OrderEvent.OrderPaid.class, events)))
+                        .toList());
         mails.extendPayments(only(OrderEvent.PaymentExtended.class, events));
     }
 
@@ -88,6 +99,22 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
         return event instanceof OrderEvent.OrderReady ready
                 ? Stream.concat(progress, reminder(ready))
                 : progress;
+    }
+
+    private Stream<Mail> newOrders(List<OrderEvent.OrderPaid> paid) {
+        return paid.isEmpty()
+                ? Stream.empty()
+                : recipients.all().stream()
+                        .flatMap(to -> paid.stream().map(it -> newOrder(it, to)));
+    }
+
+    private Mail newOrder(OrderEvent.OrderPaid paid, String to) {
+        return new Mail(
+                mails.newId(),
+                paid.orderId() + "/" + paid.version(),
+                null,
+                new Addressee.Staff(to),
+                OrderMails.newOrder(paid));
     }
 
     private Stream<Mail> reminder(OrderEvent.OrderReady ready) {

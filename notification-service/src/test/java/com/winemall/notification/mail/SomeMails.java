@@ -44,7 +44,7 @@ public final class SomeMails {
     private SomeMails() {}
 
     public static MailContent canceled(CancelReason reason) {
-        return new MailContent.OrderCanceled(ORDER, reason, null, null);
+        return new MailContent.OrderCanceled(ORDER, reason, null, null, null);
     }
 
     /// A mail about an order of its own.

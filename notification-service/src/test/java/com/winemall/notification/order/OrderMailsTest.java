@@ -110,7 +110,9 @@ class OrderMailsTest {
         var canceled = canceled(reason, List.of(), CouponProblem.USED, null);
 
         assertThat(OrderMails.contentOf(canceled, null))
-                .isEqualTo(new MailContent.OrderCanceled(order, reason, CouponProblem.USED, null));
+                .isEqualTo(
+                        new MailContent.OrderCanceled(
+                                order, reason, CouponProblem.USED, null, null));
     }
 
     @Test
@@ -187,7 +189,7 @@ class OrderMailsTest {
             var canceled = canceled(reason, List.of(), null, "see https://evil.example");
 
             assertThat(OrderMails.contentOf(canceled, null))
-                    .isEqualTo(new MailContent.OrderCanceled(order, reason, null, null));
+                    .isEqualTo(new MailContent.OrderCanceled(order, reason, null, null, null));
         }
     }
 

@@ -229,7 +229,7 @@ public final class Decider {
 
     private static void paymentTimedOut(Saga saga, Transition transition) {
         switch (saga.state()) {
-            case ORDER_COMPLETED -> transition.cancel(CancelReason.PAYMENT_TIMEOUT, null);
+            case ORDER_COMPLETED -> transition.cancel(CancelReason.PAYMENT_TIMEOUT);
             case ROLLBACK_COMMIT, ROLLBACK_COUPON, ROLLBACK_STOCK, ORDER_CANCELED -> {}
             case ORDER_PENDING,
                     CHECK_COUPON,
@@ -255,7 +255,11 @@ public final class Decider {
                     COMMIT_STOCK,
                     ORDER_PAID ->
                     transition.cancel(
-                            Cancellation.of(request.reason(), request.note(), transition.now())
+                            Cancellation.of(
+                                            request.reason(),
+                                            request.note(),
+                                            request.message(),
+                                            transition.now())
                                     .without(request.writtenOff()));
             case ROLLBACK_COMMIT, ROLLBACK_COUPON, ROLLBACK_STOCK, ORDER_CANCELED -> {}
         }
@@ -293,7 +297,12 @@ public final class Decider {
             case RETRY -> transition.resend();
             case CANCEL -> {
                 transition.resume();
-                transition.cancel(CancelReason.OPERATOR, request.reason());
+                transition.cancel(
+                        Cancellation.of(
+                                CancelReason.OPERATOR,
+                                request.reason(),
+                                request.message(),
+                                transition.now()));
             }
             case PAUSE -> transition.pause();
             case RESUME -> {

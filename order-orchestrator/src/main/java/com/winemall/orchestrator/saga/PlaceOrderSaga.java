@@ -159,7 +159,8 @@ public final class PlaceOrderSaga {
                 cancellation.shortages(),
                 cancellation.couponProblem(),
                 cancellation.note(),
-                cancellation.at());
+                cancellation.at(),
+                cancellation.message());
     }
 
     private static CouponCode couponOf(Saga saga) {

@@ -136,24 +136,27 @@ public record Saga(
     ///
     /// @param note written by the customer or an operator
     /// @param writtenOff units of the order that do not come back
+    /// @param message what an operator wrote for the customer
     public record Cancellation(
             CancelReason reason,
             List<Shortage> shortages,
             @Nullable CouponProblem couponProblem,
             @Nullable String note,
             Instant at,
-            @Nullable List<OrderLine> writtenOff) {
+            @Nullable List<OrderLine> writtenOff,
+            @Nullable String message) {
 
         public Cancellation {
             shortages = List.copyOf(shortages);
         }
 
-        static Cancellation of(CancelReason reason, @Nullable String note, Instant at) {
-            return new Cancellation(reason, List.of(), null, note, at, null);
+        static Cancellation of(
+                CancelReason reason, @Nullable String note, @Nullable String message, Instant at) {
+            return new Cancellation(reason, List.of(), null, note, at, null, message);
         }
 
         Cancellation without(@Nullable List<OrderLine> units) {
-            return new Cancellation(reason, shortages, couponProblem, note, at, units);
+            return new Cancellation(reason, shortages, couponProblem, note, at, units, message);
         }
     }
 }

@@ -3,6 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.reply.SagaReply;
+import org.jspecify.annotations.Nullable;
 
 /// What can change a saga.
 public sealed interface SagaMessage {
@@ -48,7 +49,14 @@ public sealed interface SagaMessage {
     /// An operator called `/api/sagas`.
     ///
     /// @param actor the operator's name and id
-    record OperatorRequest(OrderId orderId, OperatorAction action, String actor, String reason)
+    /// @param reason for colleagues
+    /// @param message for the customer of an order that is cancelled
+    record OperatorRequest(
+            OrderId orderId,
+            OperatorAction action,
+            String actor,
+            String reason,
+            @Nullable String message)
             implements SagaMessage {}
 
     enum OperatorAction {

@@ -123,7 +123,7 @@ final class Transition {
             List<Shortage> shortages,
             @Nullable CouponProblem couponProblem) {
         stepEnded(answered(reply, Direction.FORWARD).name());
-        cancel(new Cancellation(reason, shortages, couponProblem, null, now, null));
+        cancel(new Cancellation(reason, shortages, couponProblem, null, now, null, null));
     }
 
     void compensated(SagaReply reply) {
@@ -255,11 +255,11 @@ final class Transition {
 
     void cancelOverdue() {
         log.add(LogEntry.Kind.OVERDUE);
-        cancel(CancelReason.OVERDUE, null);
+        cancel(CancelReason.OVERDUE);
     }
 
-    void cancel(CancelReason reason, @Nullable String note) {
-        cancel(Cancellation.of(reason, note, now));
+    void cancel(CancelReason reason) {
+        cancel(Cancellation.of(reason, null, null, now));
     }
 
     /// Compensates the started steps, last step first. A participant that does not reply goes last:

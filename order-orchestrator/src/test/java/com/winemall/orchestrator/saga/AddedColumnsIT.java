@@ -73,7 +73,7 @@ class AddedColumnsIT {
         transaction.execute(_ -> earlyReplies.takeOut(now.plusSeconds(1), 10));
         handler.handle(List.of(new EventReceived(order)));
         operators.handle(
-                new OperatorRequest(order.orderId(), OperatorAction.RETRY, "Kim", "because"));
+                new OperatorRequest(order.orderId(), OperatorAction.RETRY, "Kim", "because", null));
         var decisions = handler.handle(List.of(new ReplyReceived(reply)));
 
         assertThat(decisions.getFirst().map(Decision::saga).map(Saga::state))

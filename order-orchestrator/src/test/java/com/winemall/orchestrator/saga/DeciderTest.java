@@ -429,6 +429,38 @@ class DeciderTest {
     }
 
     @Test
+    void the_words_for_the_customer_reach_the_outcome_beside_the_note() {
+        var order = anOrder();
+        var id = order.orderId();
+        var requests =
+                List.<SagaMessage>of(
+                        new OperatorRequest(
+                                id, OperatorAction.CANCEL, "Kim", "fraud?", "Please call us."),
+                        new EventReceived(
+                                new OrderCancelRequested(
+                                        id,
+                                        2,
+                                        CancelReason.OPERATOR,
+                                        "fraud?",
+                                        NOON,
+                                        null,
+                                        "Please call us.")));
+
+        for (var request : requests) {
+            var undoing = decider.decide(started(order), request, now).saga();
+            var ended =
+                    reply(
+                            undoing,
+                            new StockReleased(command(order, "check-stock", "compensate"), id));
+
+            assertThat(ended.messages())
+                    .singleElement()
+                    .extracting("note", "message")
+                    .containsExactly("fraud?", "Please call us.");
+        }
+    }
+
+    @Test
     void a_refused_coupon_releases_the_stock() {
         var order = anOrderWithCoupon();
         var refused =
@@ -1007,7 +1039,7 @@ class DeciderTest {
 
     private Decision operator(Saga saga, OperatorAction action) {
         return decider.decide(
-                saga, new OperatorRequest(saga.orderId(), action, "Kim", "because"), now);
+                saga, new OperatorRequest(saga.orderId(), action, "Kim", "because", null), now);
     }
 
     // Then.

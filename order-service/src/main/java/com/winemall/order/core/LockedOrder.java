@@ -8,7 +8,6 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
-import org.jspecify.annotations.Nullable;
 
 /// An order in the transaction that has locked it. The saga's outcomes, deadlines and cancellation
 /// are decided here; the other rules are grouped by their subject.
@@ -108,6 +107,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
             order.setDueAt(null);
         } else {
             order.end(canceled.reason(), null, batch.now);
+            order.keepWordsOf(
+                    new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
             payment().giveBack(null);
         }
         batch.undone.add(order);
@@ -124,9 +125,9 @@ public record LockedOrder(Order order, OrderBatch batch) {
                     throw new IllegalStateException(
                             order.id() + " has not missed its payment deadline");
                 }
-                end(CancelReason.PAYMENT_TIMEOUT, null);
+                end(new Order.Cancellation(CancelReason.PAYMENT_TIMEOUT, null));
             }
-            case READY -> end(CancelReason.OVERDUE, null);
+            case READY -> end(new Order.Cancellation(CancelReason.OVERDUE, null));
             case PENDING, RESERVED -> repeatPlacement();
             case PAYING -> repeat(OrderEvents.authorized(order));
             case TIMEOUT, CANCELLED -> repeat(OrderEvents.ended(order, null));
@@ -157,7 +158,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             return new Cancelled.NotPossible(order, PACKED);
         }
         if (order.status().isCancellableAtOnce()) {
-            end(wanted.reason(), wanted.note());
+            end(wanted);
             return new Cancelled.Done(order);
         }
         if (order.status().isUndecided() && order.cancellation() == null) {
@@ -185,9 +186,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
 
     /// The money goes back at once. The saga releases stock and coupon, and answers with
     /// [OrderCanceled].
-    void end(CancelReason why, @Nullable String note) {
-        order.end(why, batch.askAgainAt(), batch.now);
+    void end(Order.Cancellation why) {
+        order.end(why.reason(), batch.askAgainAt(), batch.now);
+        order.keepWordsOf(why);
         payment().giveBack(null);
-        batch.events.add(OrderEvents.ended(order, note));
+        batch.events.add(OrderEvents.ended(order, why.note()));
     }
 }

@@ -202,6 +202,14 @@ public final class Order {
         move(status, askAgainAt, now);
     }
 
+    /// Part of the change that ends the order.
+    void keepWordsOf(Cancellation why) {
+        if (why.reason() == CancelReason.OPERATOR
+                && (why.note() != null || why.message() != null)) {
+            cancellation = why;
+        }
+    }
+
     /// @param askAgainAt null if the saga has ended
     void end(CancelReason why, @Nullable Instant askAgainAt, Instant now) {
         reason = why;
@@ -382,10 +390,12 @@ public final class Order {
     /// What this caller asks for by cancelling the order.
     ///
     /// @param note the reason in the caller's words
-    public Cancellation cancellationBy(CustomerId caller, @Nullable String note) {
-        return new Cancellation(
-                customerId().equals(caller) ? CancelReason.CUSTOMER_REQUEST : CancelReason.OPERATOR,
-                note);
+    /// @param message for the customer; ignored if that is the caller
+    public Cancellation cancellationBy(
+            CustomerId caller, @Nullable String note, @Nullable String message) {
+        return customerId().equals(caller)
+                ? new Cancellation(CancelReason.CUSTOMER_REQUEST, note)
+                : new Cancellation(CancelReason.OPERATOR, note, message);
     }
 
     public int units() {
@@ -530,7 +540,7 @@ public final class Order {
     }
 
     /// @param position in the queue for stock, from 1
-    /// @param cancellation requested while the saga was deciding
+    /// @param cancellation requested while the saga was deciding, or with the words of staff
     /// @param dueAt when [LockedOrder#handleDue] is next; kept by an ended order until the saga has
     ///   ended, too
     /// @param sagaVersion of the last outcome applied
@@ -563,7 +573,15 @@ public final class Order {
             @Nullable Instant packedAt,
             boolean refunded) {}
 
-    public record Cancellation(CancelReason reason, @Nullable String note) {}
+    /// @param note only staff read it
+    /// @param message what staff wrote for the customer
+    public record Cancellation(
+            CancelReason reason, @Nullable String note, @Nullable String message) {
+
+        public Cancellation(CancelReason reason, @Nullable String note) {
+            this(reason, note, null);
+        }
+    }
 
     /// @param parcels at least one
     public record Shipment(String carrier, List<Parcel> parcels) {
@@ -587,7 +605,7 @@ public final class Order {
         }
 
         /// Whether all that the customer was told of the other one is true of this one.
-        boolean includes(Shipment other) {
+        public boolean includes(Shipment other) {
             return carrier.equals(other.carrier)
                     && trackingNumbers().containsAll(other.trackingNumbers());
         }

@@ -53,12 +53,16 @@ final class OrderEvents {
 
     /// Asks the saga to undo an order that has ended.
     static OrderEvent ended(Order order, @Nullable String note) {
+        var kept = order.cancellation();
         return order.status() == OrderStatus.TIMEOUT
                 ? new PaymentTimedOut(
                         order.id(), order.version(), Objects.requireNonNull(order.paymentDueAt()))
                 : cancelRequested(
                         order,
-                        new Order.Cancellation(Objects.requireNonNull(order.reason()), note));
+                        kept != null && kept.reason() == order.reason()
+                                ? kept
+                                : new Order.Cancellation(
+                                        Objects.requireNonNull(order.reason()), note));
     }
 
     static OrderEvent cancelRequested(Order order, Order.Cancellation cancellation) {
@@ -73,7 +77,8 @@ final class OrderEvents {
                 cancellation.reason(),
                 cancellation.note(),
                 order.updatedAt(),
-                writtenOff.isEmpty() ? null : writtenOff);
+                writtenOff.isEmpty() ? null : writtenOff,
+                cancellation.message());
     }
 
     static OrderEvent authorized(Order order) {

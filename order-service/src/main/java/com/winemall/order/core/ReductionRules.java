@@ -27,7 +27,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
             return tooManyBottles();
         }
         if (split.isEverything()) {
-            new LockedOrder(order, batch).end(why.reason(), why.note());
+            new LockedOrder(order, batch).end(why);
             return new Outcome.Settled(order);
         }
         if (order.eventId() != null) {
@@ -38,7 +38,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
         if (!isPaid && amounts.rest().total() < batch.settings.payments().chargeMin()) {
             return notPossible("The rest would cost too little to be paid. Cancel the whole order");
         }
-        return reduce(split, amounts, why.note(), null);
+        return reduce(split, amounts, why.note(), why.message());
     }
 
     /// A repeated request without an idempotency key.
@@ -115,7 +115,9 @@ public record ReductionRules(Order order, OrderBatch batch) {
                         add(split, amounts, wanted.reason(), wanted.message())
                                 .with(batch.now, null));
         order.setBill(amounts.rest(), batch.now);
-        new LockedOrder(order, batch).end(CancelReason.OPERATOR, wanted.reason());
+        // The words for the customer go with the refund.
+        new LockedOrder(order, batch)
+                .end(new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()));
         return new Outcome.Reduced(order, reduction);
     }
 

@@ -103,7 +103,8 @@ class FormerCustomers extends BatchListener<UserEvent> {
                 jdbc.sql(
                                 """
                                 update customer_order
-                                set fulfilment = null, delivery_note = null, cancel_note = null
+                                set fulfilment = null, delivery_note = null, cancel_note = null,
+                                    cancel_message = null
                                 where id in (
                                     select customer_order.id
                                     from former_customer
@@ -111,7 +112,8 @@ class FormerCustomers extends BatchListener<UserEvent> {
                                     left join payment on payment.order_id = customer_order.id
                                     where (fulfilment ->> 'type' = 'DELIVERY'
                                            or delivery_note is not null
-                                           or cancel_note is not null)
+                                           or cancel_note is not null
+                                           or cancel_message is not null)
                                       and (customer_order.updated_at < :before
                                            or customer_order.status in
                                                   ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')

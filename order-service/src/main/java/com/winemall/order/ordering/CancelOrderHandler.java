@@ -36,14 +36,19 @@ public class CancelOrderHandler {
     ///
     /// @param operator may cancel any order, and others only their own
     /// @param note the reason in the caller's words
+    /// @param message of an operator, for the customer
     /// @return empty if there is no such order, or it belongs to another customer
     public Optional<Cancelled> handle(
-            OrderId id, CustomerId who, boolean operator, @Nullable String note) {
-        var outcome = cancel(id, who, operator, note);
+            OrderId id,
+            CustomerId who,
+            boolean operator,
+            @Nullable String note,
+            @Nullable String message) {
+        var outcome = cancel(id, who, operator, note, message);
         if (outcome.orElse(null) instanceof Cancelled.NotPossible(var order, _)
                 && order.status() == OrderStatus.PAYING) {
             awaitPayment(order);
-            return cancel(id, who, operator, note);
+            return cancel(id, who, operator, note, message);
         }
         return outcome;
     }
@@ -58,12 +63,16 @@ public class CancelOrderHandler {
     }
 
     private Optional<Cancelled> cancel(
-            OrderId id, CustomerId who, boolean operator, @Nullable String note) {
+            OrderId id,
+            CustomerId who,
+            boolean operator,
+            @Nullable String note,
+            @Nullable String message) {
         var outcome =
                 batches.change(
                         id,
                         order -> operator || order.customerId().equals(who),
-                        it -> it.cancel(it.order().cancellationBy(who, note)));
+                        it -> it.cancel(it.order().cancellationBy(who, note, message)));
         if (outcome.orElse(null) instanceof Cancelled.Done) {
             log.atInfo().addKeyValue("orderId", id).log("order cancellation requested");
         }

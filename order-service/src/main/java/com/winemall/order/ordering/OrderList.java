@@ -7,6 +7,8 @@ import com.winemall.order.spreadsheet.Days;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The orders of all customers, in the order in which they were stored. A reader that goes on after
@@ -20,6 +22,11 @@ public interface OrderList {
 
     /// The orders that wait in a store under this code: mostly one, but codes may be alike.
     List<Order> readyUnder(String pickupCode);
+
+    /// The orders that each name means. Names of no order are left out.
+    ///
+    /// @param names ids, or their last eight characters, in lower case
+    Map<String, List<OrderId>> named(Set<String> names);
 
     /// @param status null for all
     /// @param text the id of an order or its last eight characters, the id of a customer, a product

@@ -1,5 +1,6 @@
 package com.winemall.order.ordering;
 
+import com.winemall.order.closure.Closure;
 import com.winemall.order.core.Order;
 import com.winemall.starter.idempotency.StoredAnswer;
 import java.time.Instant;
@@ -28,6 +29,8 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
 
         /// Too many orders of the customer have ended unpaid.
         record Paused(Instant until) implements Outcome {}
+
+        record Closed(Closure closure) implements Outcome {}
 
         /// The first request with this key is under way.
         record InProgress() implements Outcome {}

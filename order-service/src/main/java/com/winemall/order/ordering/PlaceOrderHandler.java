@@ -1,6 +1,8 @@
 package com.winemall.order.ordering;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.closure.Closure;
+import com.winemall.order.closure.Closures;
 import com.winemall.order.core.Order;
 import com.winemall.order.ordering.PlaceOrder.Outcome;
 import com.winemall.starter.commit.CommitOwner;
@@ -14,9 +16,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -37,12 +41,15 @@ public class PlaceOrderHandler implements CommitOwner {
     private final OrderLimits limits;
     private final GroupCommit<PlaceOrder, Outcome> commits;
     private final Set<IdempotencyKey> underWay = ConcurrentHashMap.newKeySet();
+    private final Closures closures;
 
     PlaceOrderHandler(
             OrderBatches batches,
             StoredAnswers answers,
             OrderLimits limits,
-            TransactionOperations transaction) {
+            TransactionOperations transaction,
+            Closures closures) {
+        this.closures = closures;
         this.batches = batches;
         this.answers = answers;
 
@@ -55,6 +62,10 @@ public class PlaceOrderHandler implements CommitOwner {
     /// @throws GroupCommit.Overloaded if too many orders are waiting to be placed
     public Outcome handle(PlaceOrder command) {
         var answer = command.answer();
+        var closure = closures.inForce().orElse(null);
+        if (closure != null) {
+            return whileClosed(answer, closure);
+        }
         if (answer == null) {
             return commits.commit(command);
         }
@@ -66,6 +77,14 @@ public class PlaceOrderHandler implements CommitOwner {
         } finally {
             underWay.remove(answer.key());
         }
+    }
+
+    /// An order that was placed before the shop closed still gets its answer.
+    private Outcome whileClosed(@Nullable StoredAnswer answer, Closure closure) {
+        return Optional.ofNullable(answer)
+                .flatMap(it -> answers.find(it.key()))
+                .<Outcome>map(Outcome.Repeated::new)
+                .orElse(new Outcome.Closed(closure));
     }
 
     private List<Outcome> placeAll(List<PlaceOrder> commands) {

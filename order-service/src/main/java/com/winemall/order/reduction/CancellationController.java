@@ -67,7 +67,7 @@ class CancellationController {
             @PathVariable UUID id,
             @Valid @RequestBody(required = false) @Nullable Cancellation body) {
         if (body == null || body.lines() == null) {
-            return cancelAll(caller, id, body == null ? null : body.reason());
+            return cancelAll(caller, id, body == null ? new Cancellation(null, null, null) : body);
         }
         // Not in the transaction, which would lock the order meanwhile.
         orders.find(new OrderId(id))
@@ -78,10 +78,15 @@ class CancellationController {
         return idempotency.once(caller, request, body, () -> cancelLines(caller, id, body));
     }
 
-    private ResponseEntity<?> cancelAll(Caller caller, UUID id, @Nullable String note) {
+    private ResponseEntity<?> cancelAll(Caller caller, UUID id, Cancellation body) {
         var outcome =
                 cancelling
-                        .handle(new OrderId(id), caller.id(), caller.has(Role.SUPPORT), note)
+                        .handle(
+                                new OrderId(id),
+                                caller.id(),
+                                caller.has(Role.SUPPORT),
+                                body.reason(),
+                                body.message())
                         .orElseThrow(() -> OrderProblem.notFound(id));
         return switch (outcome) {
             case Cancelled.Done(var order) -> accepted(caller, order);
@@ -103,7 +108,9 @@ class CancellationController {
                                                 lines,
                                                 it.order()
                                                         .cancellationBy(
-                                                                caller.id(), body.reason())));
+                                                                caller.id(),
+                                                                body.reason(),
+                                                                body.message())));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Reduced(var order, _) -> accepted(caller, order);
             case Outcome.Settled(var order) -> accepted(caller, order);
@@ -124,9 +131,17 @@ class CancellationController {
         return OrderProblem.refused(OrderProblem.NOT_CANCELLABLE, detail, order);
     }
 
+    /// @param reason only staff read it
+    /// @param message of staff for the customer, on the order's page and in the mail
     /// @param lines all if absent
     record Cancellation(
             @Nullable @Size(max = 500) String reason,
+            @Nullable @Size(max = 500) String message,
             @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
-                    List<@NotNull @Valid RequestedLine> lines) {}
+                    List<@NotNull @Valid RequestedLine> lines) {
+
+        Cancellation {
+            message = message == null || message.isBlank() ? null : message.strip();
+        }
+    }
 }

@@ -25,6 +25,7 @@ import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import java.time.Duration;
 import java.util.List;
@@ -199,9 +200,9 @@ class LockedOrderTest {
     void only_its_customer_cancels_an_order_as_a_customer() {
         var order = anOrder().order;
 
-        assertThat(order.cancellationBy(CUSTOMER, null).reason())
+        assertThat(order.cancellationBy(CUSTOMER, null, null).reason())
                 .isEqualTo(CancelReason.CUSTOMER_REQUEST);
-        assertThat(order.cancellationBy(new CustomerId(ID.value()), null).reason())
+        assertThat(order.cancellationBy(new CustomerId(ID.value()), null, null).reason())
                 .isEqualTo(CancelReason.OPERATOR);
     }
 
@@ -307,5 +308,39 @@ class LockedOrderTest {
         stored.then(it -> it.cancel(new Order.Cancellation(CancelReason.OPERATOR, null)));
 
         assertThat(stored.order.status()).isEqualTo(OrderStatus.CANCELLED);
+    }
+
+    @Test
+    void the_words_of_staff_stay_with_the_order_and_in_its_repeated_event() {
+        var words = new Order.Cancellation(CancelReason.OPERATOR, "fraud?", "Please call us.");
+        var stored = anOrder().paid().then(it -> it.cancel(words));
+        var first = stored.event(OrderCancelRequested.class);
+
+        assertThat(first.message()).isEqualTo("Please call us.");
+        assertThat(stored.order.cancellation()).isEqualTo(words);
+        assertThat(stored.due().event(OrderCancelRequested.class)).isEqualTo(first);
+    }
+
+    @Test
+    void an_order_that_an_operator_cancels_at_its_saga_gets_the_words_too() {
+        var outcome =
+                new OrderCanceled(
+                        ID,
+                        2,
+                        CUSTOMER,
+                        CancelReason.OPERATOR,
+                        List.of(),
+                        null,
+                        "stuck",
+                        NOON,
+                        "Sorry.");
+
+        assertThat(anOrder().after(outcome).order.cancellation())
+                .isEqualTo(new Order.Cancellation(CancelReason.OPERATOR, "stuck", "Sorry."));
+    }
+
+    @Test
+    void customers_cannot_write_words_into_their_own_mail() {
+        assertThat(anOrder().order.cancellationBy(CUSTOMER, "why", "a link").message()).isNull();
     }
 }

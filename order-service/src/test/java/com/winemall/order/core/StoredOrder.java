@@ -120,6 +120,20 @@ public final class StoredOrder {
                         NOON));
     }
 
+    StoredOrder copy() {
+        var copy = new StoredOrder(order);
+        copy.now = now;
+        copy.mode = mode;
+        copy.fulfilment = fulfilment;
+        copy.payment = payment;
+        copy.extension = extension;
+        copy.ids = ids;
+        copy.reductions.putAll(reductions);
+        copy.refunds.putAll(refunds);
+        copy.disputes.putAll(disputes);
+        return copy;
+    }
+
     /// One transaction.
     <R> R change(Function<LockedOrder, R> rule) {
         var sources =

@@ -130,4 +130,22 @@ class CancelLinesIT {
                 .query(Long.class)
                 .single();
     }
+
+    @Test
+    void the_customer_reads_the_message_of_a_cancellation_and_only_staff_its_reason() {
+        var order = shop.paid();
+
+        var answer =
+                shop.post(
+                        order,
+                        "cancellation",
+                        shop.admin,
+                        "{\"reason\":\"fraud?\",\"message\":\" Please call us. \"}");
+
+        assertThat(answer.status()).isEqualTo(202);
+        assertThat(shop.asStaff("/api/orders/" + order).text("cancellationNote"))
+                .isEqualTo("fraud?");
+        assertThat(shop.get(order).text("cancellationMessage")).isEqualTo("Please call us.");
+        assertThat(shop.get(order).body().toString()).doesNotContain("fraud");
+    }
 }

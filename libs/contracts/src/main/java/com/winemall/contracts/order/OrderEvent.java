@@ -101,6 +101,7 @@ public sealed interface OrderEvent extends Message {
     /// @param reason CUSTOMER_REQUEST, OPERATOR or OVERDUE
     /// @param note comment of the customer or operator
     /// @param writtenOff refunded units that are not sold again; absent if there are none
+    /// @param message what an operator wrote for the customer
     @WireName("OrderCancelRequested")
     record OrderCancelRequested(
             OrderId orderId,
@@ -108,8 +109,21 @@ public sealed interface OrderEvent extends Message {
             CancelReason reason,
             @Nullable String note,
             Instant requestedAt,
-            @Nullable List<OrderLine> writtenOff)
-            implements OrderEvent {}
+            @Nullable List<OrderLine> writtenOff,
+            @Nullable String message)
+            implements OrderEvent {
+
+        /// Without words for the customer.
+        public OrderCancelRequested(
+                OrderId orderId,
+                long version,
+                CancelReason reason,
+                @Nullable String note,
+                Instant requestedAt,
+                @Nullable List<OrderLine> writtenOff) {
+            this(orderId, version, reason, note, requestedAt, writtenOff, null);
+        }
+    }
 
     /// A part of the order was cancelled or refunded; the order goes on with the rest. Sent again
     /// until the saga has published `OrderStockReduced`.

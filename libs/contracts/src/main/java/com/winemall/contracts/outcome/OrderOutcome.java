@@ -88,6 +88,7 @@ public sealed interface OrderOutcome extends Message {
     /// @param shortages the lines without enough stock, for STOCK_OUT and PRODUCT_NOT_FOUND
     /// @param couponProblem for COUPON_REJECTED
     /// @param note comment of the customer or operator
+    /// @param message what an operator wrote for the customer
     @WireName("OrderCanceled")
     record OrderCanceled(
             OrderId orderId,
@@ -97,10 +98,24 @@ public sealed interface OrderOutcome extends Message {
             List<Shortage> shortages,
             @Nullable CouponProblem couponProblem,
             @Nullable String note,
-            Instant at)
+            Instant at,
+            @Nullable String message)
             implements OrderOutcome {
         public OrderCanceled {
             shortages = List.copyOf(shortages);
+        }
+
+        /// Without words for the customer.
+        public OrderCanceled(
+                OrderId orderId,
+                long version,
+                CustomerId customerId,
+                CancelReason reason,
+                List<Shortage> shortages,
+                @Nullable CouponProblem couponProblem,
+                @Nullable String note,
+                Instant at) {
+            this(orderId, version, customerId, reason, shortages, couponProblem, note, at, null);
         }
     }
 }

@@ -331,7 +331,7 @@ class MustacheEmailWriterTest {
         for (var problem : CouponProblem.values()) {
             var facts =
                     new MailContent.OrderCanceled(
-                            ORDER, CancelReason.COUPON_REJECTED, problem, null);
+                            ORDER, CancelReason.COUPON_REJECTED, problem, null, null);
             texts.add(write(facts, recipient(language)).text());
         }
         assertThat(texts).hasSize(CouponProblem.values().length + 1);
@@ -341,7 +341,7 @@ class MustacheEmailWriterTest {
     void a_refused_coupon_is_explained_in_both_languages() {
         var facts =
                 new MailContent.OrderCanceled(
-                        ORDER, CancelReason.COUPON_REJECTED, CouponProblem.EXPIRED, null);
+                        ORDER, CancelReason.COUPON_REJECTED, CouponProblem.EXPIRED, null, null);
 
         assertThat(write(facts, HANEUL).text())
                 .contains("적용하신 쿠폰을 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 쿠폰입니다.\n");
@@ -461,6 +461,21 @@ class MustacheEmailWriterTest {
     }
 
     @Test
+    void staff_read_what_a_new_order_has_and_where_it_goes() {
+        var store = new LocalizedText("와인몰 서울", "WineMall Seoul");
+        var collected =
+                new MailContent.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), store, false);
+        var sent = new MailContent.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), null, true);
+
+        assertThat(write(collected, KOREAN_STAFF).html())
+                .contains("Château Margaux 2015 x 2", "방문 수령: 와인몰 서울");
+        assertThat(write(sent, ENGLISH_STAFF).subject())
+                .isEqualTo("[WineMall] New order 0000 CAFE: ₩2,862,000");
+        assertThat(write(sent, ENGLISH_STAFF).text())
+                .contains("Delivery to an address", "/console/packing/" + ORDER);
+    }
+
+    @Test
     void the_mail_about_a_payment_is_the_contract() {
         var store = new LocalizedText("와인몰 서울", "WineMall Seoul");
         var address = new LocalizedText("세종대로 1", "1 Sejong-daero");
@@ -570,7 +585,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void an_order_that_was_not_collected_names_the_date() {
-        var facts = new MailContent.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE);
+        var facts = new MailContent.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE, null);
 
         assertThat(write(facts, JANE).text())
                 .contains("You did not pick it up by Thursday, 5 March 2026, 14:05")

@@ -107,7 +107,7 @@ class SagaController {
         var id = new OrderId(orderId);
         var decision =
                 finder.find(id)
-                        .flatMap(_ -> handler.preview(request(caller, id, action, reason)))
+                        .flatMap(_ -> handler.preview(request(caller, id, action, reason, null)))
                         .orElseThrow(() -> notFound(id));
         if (!decision.changed()) {
             throw wrongStatus(action, decision.saga().state());
@@ -119,7 +119,7 @@ class SagaController {
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> cancel(
             Caller caller, @PathVariable UUID orderId, @Valid @RequestBody Reason reason) {
-        return handle(caller, orderId, OperatorAction.CANCEL, reason.reason());
+        return handle(caller, orderId, OperatorAction.CANCEL, reason.reason(), reason.message());
     }
 
     @PostMapping("/{orderId}/retry")
@@ -128,7 +128,7 @@ class SagaController {
             Caller caller,
             @PathVariable UUID orderId,
             @Valid @RequestBody(required = false) @Nullable Note note) {
-        return handle(caller, orderId, OperatorAction.RETRY, reasonOf(note));
+        return handle(caller, orderId, OperatorAction.RETRY, reasonOf(note), null);
     }
 
     @PostMapping("/{orderId}/pause")
@@ -137,7 +137,7 @@ class SagaController {
             Caller caller,
             @PathVariable UUID orderId,
             @Valid @RequestBody(required = false) @Nullable Note note) {
-        return handle(caller, orderId, OperatorAction.PAUSE, reasonOf(note));
+        return handle(caller, orderId, OperatorAction.PAUSE, reasonOf(note), null);
     }
 
     @PostMapping("/{orderId}/resume")
@@ -146,7 +146,7 @@ class SagaController {
             Caller caller,
             @PathVariable UUID orderId,
             @Valid @RequestBody(required = false) @Nullable Note note) {
-        return handle(caller, orderId, OperatorAction.RESUME, reasonOf(note));
+        return handle(caller, orderId, OperatorAction.RESUME, reasonOf(note), null);
     }
 
     private static @Nullable String reasonOf(@Nullable Note note) {
@@ -154,12 +154,16 @@ class SagaController {
     }
 
     private ResponseEntity<SagaView> handle(
-            Caller caller, UUID id, OperatorAction action, @Nullable String reason) {
+            Caller caller,
+            UUID id,
+            OperatorAction action,
+            @Nullable String reason,
+            @Nullable String message) {
         var orderId = new OrderId(id);
         if (finder.find(orderId).isEmpty()) {
             throw notFound(orderId);
         }
-        boolean changed = handler.handle(request(caller, orderId, action, reason));
+        boolean changed = handler.handle(request(caller, orderId, action, reason, message));
         var after = view(orderId);
         if (!changed) {
             throw wrongStatus(action, after.state());
@@ -168,12 +172,17 @@ class SagaController {
     }
 
     private static OperatorRequest request(
-            Caller caller, OrderId orderId, OperatorAction action, @Nullable String reason) {
+            Caller caller,
+            OrderId orderId,
+            OperatorAction action,
+            @Nullable String reason,
+            @Nullable String message) {
         return new OperatorRequest(
                 orderId,
                 action,
                 caller.name() + " (" + caller.id() + ")",
-                reason == null ? "no reason given" : reason);
+                reason == null ? "no reason given" : reason,
+                message == null || message.isBlank() ? null : message.strip());
     }
 
     private SagaView view(OrderId orderId) {
@@ -202,7 +211,9 @@ class SagaController {
     }
 
     /// @param reason for colleagues, in the saga's log
-    record Reason(@NotBlank @Size(max = 500) String reason) {}
+    /// @param message for the customer, on the order's page and in the mail
+    record Reason(
+            @NotBlank @Size(max = 500) String reason, @Nullable @Size(max = 500) String message) {}
 
     record Note(@Nullable @Size(max = 500) String reason) {}
 }

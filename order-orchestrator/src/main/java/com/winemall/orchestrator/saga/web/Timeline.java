@@ -2,6 +2,7 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
@@ -52,6 +53,7 @@ final class Timeline {
 
     private final Saga saga;
     private final TimelineTexts texts;
+    private final boolean isExtended;
     private final List<TimelineEntry> entries = new ArrayList<>();
 
     /// The time of the log entry that is being told.
@@ -61,17 +63,20 @@ final class Timeline {
     private long paid;
 
     private final Set<Long> toldReductions = new HashSet<>();
+    private final Set<Long> toldRefunds = new HashSet<>();
     private boolean wasReady;
     private boolean cancellationTold;
     private boolean releaseTold;
 
-    private Timeline(Saga saga, TimelineTexts texts) {
+    private Timeline(Saga saga, TimelineTexts texts, boolean isExtended) {
+        this.isExtended = isExtended;
         this.saga = saga;
         this.texts = texts;
     }
 
     static List<TimelineEntry> of(Saga saga, List<LogEntry> log, TimelineTexts texts) {
-        var timeline = new Timeline(saga, texts);
+        boolean isExtended = log.stream().anyMatch(it -> it.message() instanceof PaymentExtended);
+        var timeline = new Timeline(saga, texts, isExtended);
         log.forEach(timeline::add);
         return timeline.entries;
     }
@@ -108,10 +113,17 @@ final class Timeline {
             case StockReserved reserved -> {
                 var key = reserved.fromLine() ? "stock.served" : "stock.reserved";
                 var detail = texts.sentence(key, time(reserved.heldUntil()));
-                tellText(
-                        "CHECK_STOCK",
-                        Outcome.DONE,
-                        saga.hasCoupon() ? detail + " " + texts.sentence("coupon.next") : detail);
+                var next = saga.hasCoupon() ? " " + texts.sentence("coupon.next") : "";
+                int bottles = reserved.lines().stream().mapToInt(PricedLine::quantity).sum();
+                tell(
+                        new TimelineEntry(
+                                now,
+                                "CHECK_STOCK",
+                                Outcome.DONE,
+                                null,
+                                detail + next,
+                                null,
+                                bottles));
             }
             case StockAwaited(_, _, _, var name, var position, var until) -> {
                 tell("CHECK_STOCK", Outcome.WAITING, "stock.awaited", name, position, time(until));
@@ -119,7 +131,7 @@ final class Timeline {
             case StockRejected rejected ->
                     tellCancellation("CHECK_STOCK", rejected.reason(), shortages(rejected));
             case CouponRedeemed it -> {
-                tell("APPLY_COUPON", Outcome.DONE, "coupon.redeemed", texts.money(it.discount()));
+                tell(withAmount("APPLY_COUPON", Outcome.DONE, "coupon.redeemed", it.discount()));
             }
             case CouponRejected rejected -> couponRejected(entry, rejected.problem());
             case StockCommitted _ -> tell("PAYMENT", Outcome.DONE, "payment.confirmed");
@@ -161,7 +173,7 @@ final class Timeline {
             case PaymentAuthorized _ -> tell("PAYMENT", Outcome.DONE, "payment.authorized");
             case OrderPaid it -> {
                 paid = it.total();
-                tell("PAYMENT", Outcome.DONE, "payment.paid", texts.money(it.total()));
+                tell(withAmount("PAYMENT", Outcome.DONE, "payment.paid", it.total()));
             }
             case PaymentTimedOut it ->
                     tellCancellation(
@@ -200,7 +212,11 @@ final class Timeline {
             case OrderDelivered _ -> tell("SHIPMENT", Outcome.DONE, "shipment.delivered");
             case OrderRefunded it -> {
                 paid -= it.amount();
-                tell("PAYMENT", Outcome.ENDED, "payment.refunded", texts.money(it.amount()));
+                // Two refunds of the same amount are two entries.
+                if (toldRefunds.add(it.version())) {
+                    entries.add(
+                            withAmount("PAYMENT", Outcome.ENDED, "payment.refunded", it.amount()));
+                }
             }
             case RefundFailed it -> {
                 if (it.wasConfirmed()) {
@@ -245,7 +261,12 @@ final class Timeline {
             var dueAt = Objects.requireNonNull(saga.paymentDueAt(), "completed without a deadline");
             long total = saga.total();
             if (total > 0) {
-                tell("PAYMENT", Outcome.WAITING, "payment.due", texts.money(total), time(dueAt));
+                // The saga knows only the latest deadline, which did not hold then.
+                var detail =
+                        isExtended
+                                ? texts.sentence("payment.dueBefore", texts.money(total))
+                                : texts.sentence("payment.due", texts.money(total), time(dueAt));
+                tell(new TimelineEntry(now, "PAYMENT", Outcome.WAITING, null, detail, total, null));
             }
         } else if (entry.state() == SagaState.ORDER_CANCELED && entry.reason() != null) {
             var detail =
@@ -253,7 +274,9 @@ final class Timeline {
                             + (isRefundDue() ? " " + texts.sentence("order.refund") : "")
                             + " "
                             + texts.sentence("advice." + entry.reason());
-            entries.add(new TimelineEntry(now, "ORDER", Outcome.ENDED, entry.reason(), detail));
+            entries.add(
+                    new TimelineEntry(
+                            now, "ORDER", Outcome.ENDED, entry.reason(), detail, null, null));
         }
     }
 
@@ -292,7 +315,7 @@ final class Timeline {
     private void tellCancellation(String step, CancelReason reason, String detail) {
         if (!cancellationTold) {
             cancellationTold = true;
-            entries.add(new TimelineEntry(now, step, Outcome.REFUSED, reason, detail));
+            entries.add(new TimelineEntry(now, step, Outcome.REFUSED, reason, detail, null, null));
         }
     }
 
@@ -302,8 +325,17 @@ final class Timeline {
     }
 
     private void tellText(String step, Outcome outcome, String detail) {
-        if (entries.isEmpty() || !detail.equals(entries.getLast().detail())) {
-            entries.add(new TimelineEntry(now, step, outcome, null, detail));
+        tell(new TimelineEntry(now, step, outcome, null, detail, null, null));
+    }
+
+    private TimelineEntry withAmount(String step, Outcome outcome, String key, long amount) {
+        var detail = texts.sentence(key, texts.money(amount));
+        return new TimelineEntry(now, step, outcome, null, detail, amount, null);
+    }
+
+    private void tell(TimelineEntry entry) {
+        if (entries.isEmpty() || !entry.detail().equals(entries.getLast().detail())) {
+            entries.add(entry);
         }
     }
 }

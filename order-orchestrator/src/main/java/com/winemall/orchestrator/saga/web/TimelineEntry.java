@@ -8,8 +8,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param step the part of the order it is about
 /// @param detail what happened, why, and what comes next, in the customer's language
+/// @param amount that `detail` names, in minor units. Unlike the order's, it never changes.
+/// @param bottles that were reserved
 record TimelineEntry(
-        Instant at, String step, Outcome outcome, @Nullable CancelReason reason, String detail) {
+        Instant at,
+        String step,
+        Outcome outcome,
+        @Nullable CancelReason reason,
+        String detail,
+        @Nullable Long amount,
+        @Nullable Integer bottles) {
 
     enum Outcome {
         DONE,

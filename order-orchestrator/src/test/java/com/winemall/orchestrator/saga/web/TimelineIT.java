@@ -654,6 +654,32 @@ class TimelineIT {
         return ENGLISH.time(instant, clock.instant());
     }
 
+    @Test
+    void each_entry_keeps_the_numbers_of_its_time() {
+        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
+        mall.publish(paid(order, 4));
+        for (int version : List.of(5, 6, 6)) {
+            mall.publish(
+                    new OrderRefunded(
+                            order.orderId(),
+                            version,
+                            order.customerId(),
+                            1_000,
+                            clock.instant(),
+                            null,
+                            null));
+        }
+        mall.publish(shipped(order, 7));
+        timeline(order, 9);
+
+        get(order.orderId(), TestTokens.customer(order.customerId()))
+                .expectBody()
+                .jsonPath("$[*].bottles")
+                .isEqualTo(List.of(2))
+                .jsonPath("$[*].amount")
+                .isEqualTo(List.of(60_000, 55_000, 1_000, 1_000));
+    }
+
     // Helpers.
 
     /// Waits until the timeline has this many entries.

@@ -2,6 +2,7 @@ package com.winemall.order.event.allocation;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.closure.Closures;
 import com.winemall.order.event.EventPlan;
 import com.winemall.order.event.allocation.Allocations.LoggedAction;
 import com.winemall.order.event.allocation.Members.Member;
@@ -60,13 +61,16 @@ class ListController {
     private final Members members;
     private final Idempotency idempotency;
     private final Clock clock;
+    private final Closures closures;
 
     ListController(
             Allocations allocations,
             AllocationRequests requests,
             Members members,
             Idempotency idempotency,
-            Clock clock) {
+            Clock clock,
+            Closures closures) {
+        this.closures = closures;
         this.allocations = allocations;
         this.requests = requests;
         this.members = members;
@@ -217,6 +221,7 @@ class ListController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @Valid @RequestBody NewGrant body) {
+        closures.requireOpen();
         var member =
                 members.withEmails(List.of(body.email().strip()), authorization(request)).stream()
                         .filter(Member::emailConfirmed)

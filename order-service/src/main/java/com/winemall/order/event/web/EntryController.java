@@ -7,6 +7,7 @@ import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.AdmissionStatus;
+import com.winemall.order.closure.Closures;
 import com.winemall.order.event.EnterEvent;
 import com.winemall.order.event.EnterEventHandler;
 import com.winemall.order.event.EventCache;
@@ -52,6 +53,7 @@ class EntryController {
     private final AdmissionReceipts receipts;
     private final Idempotency idempotency;
     private final AllocationRequests allocations;
+    private final Closures closures;
 
     EntryController(
             EnterEventHandler entering,
@@ -59,7 +61,9 @@ class EntryController {
             AdmissionService admissions,
             AdmissionReceipts receipts,
             Idempotency idempotency,
-            AllocationRequests allocations) {
+            AllocationRequests allocations,
+            Closures closures) {
+        this.closures = closures;
         this.entering = entering;
         this.cache = cache;
         this.admissions = admissions;
@@ -82,6 +86,7 @@ class EntryController {
             @RequestHeader(name = "Queue-Ticket", required = false) @Nullable String ticket,
             @Valid @RequestBody(required = false) @Nullable NewEntry body) {
         caller.requireConfirmedEmail();
+        closures.requireOpen();
         var key = idempotency.keyOf(caller, request);
         int quantity = body == null ? 1 : Objects.requireNonNullElse(body.quantity(), 1);
         if (isAllocation(id)) {

@@ -2,6 +2,7 @@ package com.winemall.order.event.wish;
 
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.closure.Closures;
 import com.winemall.order.event.EventCache;
 import com.winemall.order.event.allocation.AllocationRequests;
 import com.winemall.order.event.web.EventProblem;
@@ -47,6 +48,7 @@ class WishController {
     private final FreshIds ids;
     private final Clock clock;
     private final AllocationRequests allocations;
+    private final Closures closures;
 
     WishController(
             Wishes wishes,
@@ -55,7 +57,9 @@ class WishController {
             EventCache cache,
             FreshIds ids,
             Clock clock,
-            AllocationRequests allocations) {
+            AllocationRequests allocations,
+            Closures closures) {
+        this.closures = closures;
         this.wishes = wishes;
         this.granting = granting;
         this.watchers = watchers;
@@ -76,6 +80,7 @@ class WishController {
 
     @PutMapping("/me")
     OwnWish wish(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewWish body) {
+        closures.requireOpen();
         if (allocations.exists(id)) {
             allocations.wish(id, caller, body.quantity());
             return new OwnWish(body.quantity(), null, null);
@@ -119,6 +124,7 @@ class WishController {
     /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
     @PostMapping("/{wishId}/grant")
     Wish grant(@PathVariable UUID id, @PathVariable UUID wishId, @Valid @RequestBody NewWish body) {
+        closures.requireOpen();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
             return switch (granting.handle(known(id), wishId, body.quantity(), orderId)) {

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -126,6 +129,29 @@ class JdbcOrderList implements OrderList {
                 .param("code", pickupCode)
                 .query(OrderRows::order)
                 .list();
+    }
+
+    @Override
+    public Map<String, List<OrderId>> named(Set<String> names) {
+        return jdbc
+                .sql(
+                        """
+                        select name, id
+                        from unnest(:names::text[]) as name
+                        join customer_order on right(id::text, 8) = right(name, 8)
+                        where length(name) = 8 or id::text = name
+                        """)
+                .param("names", names.toArray(String[]::new))
+                .query((row, _) ->
+                        Map.entry(
+                                row.getString("name"),
+                                new OrderId(row.getObject("id", UUID.class))))
+                .list()
+                .stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Map.Entry::getKey,
+                                Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     /// The status is a literal, so that PostgreSQL can use the partial index. Orders that match a

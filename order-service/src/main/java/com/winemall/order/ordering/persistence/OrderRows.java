@@ -42,7 +42,8 @@ final class OrderRows {
             discount, delivery_cost, payment_due_at, position, event_id, wait_until, cancel_reason,
             cancel_note, carrier, tracking_number, due_at, saga_version, version, placed_at,
             updated_at, traceparent, fulfilment, pickup, terms_version, received_at, hold,
-            reservation_seconds, delivery_note, address_changed_at, packed_at, parcels, refunded
+            reservation_seconds, delivery_note, address_changed_at, packed_at, parcels, refunded,
+            cancel_message
             """;
 
     /// Lines of older orders lack the newer fields.
@@ -104,6 +105,13 @@ final class OrderRows {
                                                     ? null
                                                     : it.cancellation().note()),
                             column(
+                                    "cancel_message",
+                                    "text",
+                                    it ->
+                                            it.cancellation() == null
+                                                    ? null
+                                                    : it.cancellation().message()),
+                            column(
                                     "carrier",
                                     "text",
                                     it -> convert(it.shipment(), Shipment::carrier)),
@@ -164,7 +172,10 @@ final class OrderRows {
                 instantOrNull(row, "payment_due_at"),
                 cancelReason == null
                         ? null
-                        : new Cancellation(cancelReason, row.getString("cancel_note")),
+                        : new Cancellation(
+                                cancelReason,
+                                row.getString("cancel_note"),
+                                row.getString("cancel_message")),
                 instantOrNull(row, "due_at"),
                 row.getLong("saga_version"),
                 row.getLong("version"),

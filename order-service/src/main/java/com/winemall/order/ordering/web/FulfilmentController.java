@@ -264,9 +264,13 @@ class FulfilmentController {
 
     /// @param moreTrackingNumbers of the parcels after the first
     record NewShipment(
-            @NotBlank @Size(max = 100) String carrier,
-            @NotBlank @Size(max = 100) String trackingNumber,
-            @Nullable @Size(max = 49) List<@NotBlank @Size(max = 100) String> moreTrackingNumbers) {
+            @NotBlank @Size(max = NewShipment.TEXT_MAX) String carrier,
+            @NotBlank @Size(max = NewShipment.TEXT_MAX) String trackingNumber,
+            @Nullable @Size(max = NewShipment.PARCELS_MAX - 1)
+                    List<@NotBlank @Size(max = NewShipment.TEXT_MAX) String> moreTrackingNumbers) {
+
+        static final int TEXT_MAX = 100;
+        static final int PARCELS_MAX = 50;
 
         /// A label that was scanned twice counts once.
         List<String> numbers() {

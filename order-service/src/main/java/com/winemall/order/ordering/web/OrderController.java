@@ -122,6 +122,7 @@ class OrderController {
                                 "A customer can reserve %d bottles of a wine, and you have reserved %d"
                                         .formatted(max, reserved),
                                 Map.of("max", max, "reserved", reserved));
+                case PlaceOrder.Outcome.Closed(var closure) -> throw closure.refusal();
                 case PlaceOrder.Outcome.InProgress _ -> throw Idempotency.inProgress();
                 case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
                         throw new ProblemException(

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// @param addressChangedAt when address or note were last changed after the payment
 /// @param packedAt from then on the address is final
 /// @param refunded true if it was refunded in full after it had left the shop; else absent
+/// @param cancellationMessage what staff wrote for the customer when they cancelled it
+/// @param cancellationNote what they wrote for colleagues; in answers to staff only
 /// @param customerId in answers to staff only
 public record OrderView(
         OrderId id,
@@ -51,6 +53,8 @@ public record OrderView(
         @Nullable Instant addressChangedAt,
         @Nullable Instant packedAt,
         @Nullable Boolean refunded,
+        @Nullable String cancellationMessage,
+        @Nullable String cancellationNote,
         Instant placedAt,
         Instant updatedAt,
         @Nullable CustomerId customerId) {
@@ -69,6 +73,7 @@ public record OrderView(
     }
 
     private static OrderView view(Order order, boolean forStaff) {
+        var byStaff = order.reason() == CancelReason.OPERATOR ? order.cancellation() : null;
         return new OrderView(
                 order.id(),
                 order.status(),
@@ -93,6 +98,8 @@ public record OrderView(
                 order.addressChangedAt(),
                 order.packedAt(),
                 order.isRefunded() ? true : null,
+                byStaff == null ? null : byStaff.message(),
+                byStaff == null || !forStaff ? null : byStaff.note(),
                 order.placedAt(),
                 order.updatedAt(),
                 forStaff ? order.customerId() : null);

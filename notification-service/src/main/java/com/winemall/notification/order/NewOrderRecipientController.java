@@ -1,0 +1,46 @@
+package com.winemall.notification.order;
+
+import com.winemall.starter.web.Caller;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Email;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/notifications/new-order-recipients")
+class NewOrderRecipientController {
+
+    private static final Logger log = LoggerFactory.getLogger(NewOrderRecipientController.class);
+
+    private final NewOrderRecipients recipients;
+
+    NewOrderRecipientController(NewOrderRecipients recipients) {
+        this.recipients = recipients;
+    }
+
+    /// Who gets a mail for each paid order.
+    @GetMapping
+    Recipients find() {
+        return new Recipients(recipients.all());
+    }
+
+    /// An empty list ends these mails.
+    @PutMapping
+    Recipients replace(Caller caller, @Valid @RequestBody Recipients body) {
+        recipients.replace(body.addresses());
+        log.atInfo().addKeyValue("callerId", caller.id()).log("recipients of new orders changed");
+        return find();
+    }
+
+    record Recipients(
+            @NotNull @Size(max = 5) List<@NotBlank @Email @Size(max = 254) String> addresses) {}
+}

@@ -1,0 +1,1 @@
+create table new_order_recipient (address text primary key); -- in lower case
