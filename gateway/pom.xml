@@ -21,6 +21,12 @@
       <artifactId>settings</artifactId>
     </dependency>
     <dependency>
+      <!-- The barcodes of packing slips. -->
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <version>${zxing.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.github.resilience4j</groupId>
       <artifactId>resilience4j-reactor</artifactId>
     </dependency>

@@ -13,7 +13,9 @@ export function Failure({ of: problem }: { of: Problem | undefined }) {
       {problem.code === "LOGIN_LOCKED" &&
         problem.retryAfter &&
         messages.retry.after(problem.retryAfter)}
-      {problem.code === "ORDERING_PAUSED" && problem.until && messages.retry.from(problem.until)}
+      {["ORDERING_PAUSED", "SHOP_CLOSED"].includes(problem.code) &&
+        problem.until &&
+        messages.retry.from(problem.until)}
       {problem.code === "EMAIL_NOT_CONFIRMED" && <ResendLink />}
       {problem.code === "ADULT_CHECK_REQUIRED" && (
         <a href={adultCheck()}>{messages.adultCheck.title}</a>

@@ -34,3 +34,8 @@ export const Table = ({ label, children }: { label: string; children: ComponentC
 export const Reason = () => (
   <Field name="reason" label={text.reason} hint={text.reasonHint} maxLength={500} required />
 );
+
+/** What the customer is told of it. */
+export const CustomerMessage = () => (
+  <Field name="message" label={text.forCustomer} hint={text.forCustomerHint} maxLength={500} />
+);

@@ -1,7 +1,9 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import type { FulfilmentTypes } from "../common/api";
+import { holidays, useHolidays } from "../common/closure";
 import { fieldsOf } from "../common/Field";
+import { deadline } from "../common/format";
 import { Frame, type MenuEntry } from "../common/Frame";
 import { logInFirst, logOut, type Member } from "../common/member";
 import { Page } from "../common/Page";
@@ -22,6 +24,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
   useEffect(() => void (isStranger && logInFirst()), [isStranger]);
   if (data) staff.set(data);
   const isStaff = data?.role !== undefined && data.role !== "CUSTOMER";
+  useHolidays();
   const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
   const areas = AREAS.filter((area) => may(area) && (area !== "pickup" || offered?.pickup));
   const menu: MenuEntry[] = areas.map((area) => ({
@@ -44,6 +47,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
         </>
       }
     >
+      {isStaff && <Closed />}
       {isStaff && children}
       {data && !isStaff && (
         <Page title={text.notStaff} class="message">
@@ -55,6 +59,17 @@ export function Layout({ children }: { children: ComponentChildren }) {
         <main id="main" class="page" aria-busy="true" aria-label={isAway ? text.away : ""} />
       )}
     </Frame>
+  );
+}
+
+function Closed() {
+  const { closed, closure } = holidays.use() ?? {};
+  if (!closed || !closure) return null;
+  return (
+    <p class="notice warning" role="status">
+      {text.closedUntil(deadline(closure.until))}{" "}
+      {may("holidays") && <a href={paths.holidays}>{text.openEarlier}</a>}
+    </p>
   );
 }
 

@@ -8,9 +8,11 @@ import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
 import type { Mail, MailStatus, Suppression } from "./api";
+import { NewOrderMails } from "./NewOrderMails";
 import { Rows, useSearch } from "./Rows";
 import { Runbook } from "./Runbook";
 import { Since } from "./Since";
+import { has } from "./staff";
 import { text } from "./text";
 import { Board, Reason } from "./Board";
 
@@ -24,6 +26,7 @@ export function MailsPage() {
   if (recipient) search.set("recipient", recipient);
   return (
     <Board title={text.areas.mails}>
+      {has() && <NewOrderMails />}
       <SearchForm label={text.find} hint={text.recipient}>
         <Select
           name="status"

@@ -16,7 +16,8 @@ type Update<T> = (row: T) => void;
 
 export type Column<T> = {
   title: string;
-  cell: (row: T, update: Update<T>) => ComponentChildren;
+  /** A row is over if it has left the list since it was read. */
+  cell: (row: T, update: Update<T>, isOver: boolean) => ComponentChildren;
   isAmount?: boolean;
 };
 
@@ -115,7 +116,9 @@ export function Rows<T>(props: Props<T>) {
             {rows.map((row) => (
               <tr key={idOf(row)} class={isOver(row) ? "over" : ""}>
                 {columns.map((column) => (
-                  <td class={column.isAmount ? "amount" : ""}>{column.cell(row, update)}</td>
+                  <td class={column.isAmount ? "amount" : ""}>
+                    {column.cell(row, update, isOver(row))}
+                  </td>
                 ))}
               </tr>
             ))}

@@ -9,11 +9,14 @@ import { AllocationsPage } from "./allocation/AllocationsPage";
 import { AuditPage } from "./AuditPage";
 import { CouponsPage } from "./CouponsPage";
 import { DeadLettersPage } from "./DeadLettersPage";
+import { HolidaysPage } from "./HolidaysPage";
 import { Layout } from "./Layout";
 import { MailsPage } from "./MailsPage";
 import { OrderPage } from "./order/OrderPage";
 import { OrdersPage } from "./order/OrdersPage";
 import { PackingPage } from "./order/PackingPage";
+import { BenchPage } from "./packing/BenchPage";
+import { SlipsPage } from "./packing/SlipsPage";
 import { PaymentsPage } from "./order/PaymentsPage";
 import { PickupPage } from "./order/PickupPage";
 import { ReturnsPage } from "./order/ReturnsPage";
@@ -33,6 +36,8 @@ import { Board } from "./Board";
 const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]> = {
   overview: ["overview", OverviewPage],
   packing: ["packing", PackingPage],
+  slips: ["packing", SlipsPage],
+  bench: ["packing", BenchPage],
   pickup: ["pickup", PickupPage],
   returns: ["returns", ReturnsPage],
   payments: ["payments", PaymentsPage],
@@ -45,6 +50,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   stock: ["stock", StockPage],
   wine: ["stock", WinePage],
   coupons: ["coupons", CouponsPage],
+  holidays: ["holidays", HolidaysPage],
   mails: ["mails", MailsPage],
   deadLetters: ["deadLetters", DeadLettersPage],
   audit: ["audit", AuditPage],

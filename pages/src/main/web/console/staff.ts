@@ -14,6 +14,7 @@ const NEEDS = {
   allocations: [],
   stock: ["CELLAR"],
   coupons: [],
+  holidays: [],
   mails: ["SUPPORT"],
   deadLetters: [],
   audit: [],

@@ -798,6 +798,7 @@ export const en = {
     PAYMENT_WINDOW_CLOSED: "The time to pay has run out. If money was taken, you get it back.",
     UNPAID_LIMIT_REACHED:
       "You have reached the limit of unpaid bottles. Pay or cancel an order first.",
+    SHOP_CLOSED: "The shop is closed.",
     ORDERING_PAUSED: "Several of your orders were not paid.",
     OTHERS_WAIT: "Others are waiting for this wine. We cannot hold it for longer.",
     EXTENSION_LIMIT_REACHED: "We cannot hold this wine for longer.",

@@ -780,6 +780,7 @@ export const ko: typeof en = {
     PAYMENT_WINDOW_CLOSED: "결제 시간이 지났습니다. 결제된 금액이 있다면 환불해 드립니다.",
     UNPAID_LIMIT_REACHED:
       "결제하지 않은 와인이 너무 많습니다. 먼저 다른 주문을 결제하거나 취소해 주세요.",
+    SHOP_CLOSED: "지금은 휴무 기간입니다.",
     ORDERING_PAUSED: "미결제 주문이 반복되어 주문이 일시 제한되었습니다.",
     OTHERS_WAIT: "대기 중인 고객이 있어 기한을 연장할 수 없습니다.",
     EXTENSION_LIMIT_REACHED: "더 이상 기한을 연장할 수 없습니다.",

@@ -1,6 +1,7 @@
 import { useRef } from "preact/hooks";
 import { messages } from "../messages";
 import type { NewOrder, Order } from "../common/api";
+import { ClosedNotice, holidays } from "../common/closure";
 import { money } from "../common/format";
 import { postOnce } from "../common/postOnce";
 import { go } from "../common/router";
@@ -40,6 +41,7 @@ export function Checkout({ lines, label = messages.checkout.order, onOrdered, on
   const form = useRef<HTMLFormElement>(null);
   const { deliveryCost, fields } = useFulfilmentChoice(form, subtotal);
   const { isBusy, problem, run } = useAction();
+  if (holidays.use()?.closed) return <ClosedNotice />;
 
   const order = () => {
     if (!isLoggedIn()) return onLogin();

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { messages } from "../messages";
+import { ClosedNotice, useHolidays } from "../common/closure";
 import { Frame } from "../common/Frame";
 import { member } from "../common/member";
 import { away } from "../common/session";
@@ -17,6 +18,7 @@ const MENU = [
 export function Layout({ children }: { children: ComponentChildren }) {
   const bottles = basket.use().reduce((sum, { quantity }) => sum + quantity, 0);
   const basketEntry = { label: text.basket(bottles), href: "/basket", pages: /^\/basket$/ };
+  useHolidays();
   const name = member.use()?.name;
   return (
     <Frame
@@ -30,6 +32,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
           {messages.away.notice}
         </p>
       )}
+      <ClosedNotice />
       {children}
       <footer class="footer">
         <div class="page row">

@@ -6,12 +6,13 @@ import { language } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
+import { benchOf } from "../packing/orders";
 import paths from "../paths.json";
 import { has } from "../staff";
 import { text } from "../text";
 import { CarrierField } from "./CarrierField";
 import { RefundForm } from "./Refunds";
-import { Reason } from "../Board";
+import { CustomerMessage, Reason } from "../Board";
 
 const PAID: OrderStatus[] = ["PREPARING", "READY", "COLLECTED", "SHIPPING", "DELIVERED"];
 
@@ -39,6 +40,11 @@ export function OrderActions({ order, reload }: { order: Order; reload: () => Pr
   const isCollected = order.fulfilment?.type === "PICKUP";
   return (
     <>
+      {mayGiveOut && isPaid && (
+        <a class="button" href={benchOf(order)}>
+          {text.checkBottles}
+        </a>
+      )}
       {mayGiveOut && order.status === "PREPARING" && !isSent && (
         <Change title={text.makeReady} button={text.readyNow} action={post("readiness")}>
           <StoreChoice of={order} />
@@ -81,15 +87,16 @@ export function OrderActions({ order, reload }: { order: Order; reload: () => Pr
       {has("SUPPORT") && PAID.includes(order.status) && order.hold !== "DISPUTE" && (
         <RefundForm order={order} reload={reload} />
       )}
-      {has("SUPPORT") && ["NOTPAYED", "PREPARING"].includes(order.status) && (
+      {has("SUPPORT") && ["NOTPAYED", "PREPARING", "READY"].includes(order.status) && (
         <Change
           title={text.cancelOrder}
           button={text.doActions.CANCEL}
           isDangerous
           action={post("cancellation")}
         >
-          <p>{order.status === "PREPARING" ? text.cancelPaid : text.cancelUnpaid}</p>
+          <p>{order.status === "NOTPAYED" ? text.cancelUnpaid : text.cancelPaid}</p>
           <Reason />
+          <CustomerMessage />
         </Change>
       )}
     </>

@@ -107,6 +107,10 @@ function Facts({ order, saga, span }: { order: Order; saga: Saga | undefined; sp
             <Parcels of={order.shipment} />
           </Fact>
         )}
+        {order.cancellationNote && <Fact name={text.reason}>{order.cancellationNote}</Fact>}
+        {order.cancellationMessage && (
+          <Fact name={text.forCustomer}>{order.cancellationMessage}</Fact>
+        )}
         <Fact name={text.total}>{money(order.total)}</Fact>
         {!!order.deliveryCost && <Fact name={text.delivery}>{money(order.deliveryCost)}</Fact>}
         {order.couponCode && (

@@ -23,7 +23,7 @@ export const winesOf = ({ lines }: { lines: Saga["lines"] }) =>
       ({ name, productId, quantity, left = quantity }) =>
         `${name ?? shortId(productId)} × ${left}${left < quantity ? ` (${text.ordered(quantity)})` : ""}`,
     )
-    .join(", ");
+    .join(", ") || "–";
 
 export const OrderLink = ({ id }: { id: string }) => (
   <a href={`/console/orders/${id}`}>

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { FulfilmentTypes, Order, OrderStatus, PageOf } from "../../common/api";
+import type { FulfilmentTypes, Order, OrderStatus } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
@@ -11,6 +11,8 @@ import { call, get, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { download } from "../download";
+import { allOrders, benchOf } from "../packing/orders";
+import { Steps } from "../packing/Steps";
 import { Rows, type Column } from "../Rows";
 import { Since } from "../Since";
 import { has } from "../staff";
@@ -55,7 +57,10 @@ export function PackingPage() {
       return true;
     } catch (error) {
       if (!(error instanceof Refused) || ![400, 409].includes(error.problem.status)) throw error;
+      const order = await retryWhenLimited(() => get<Order>(`/api/orders/${id}`));
+      setChanged((before) => ({ ...before, [id]: order }));
       setRefusals((before) => ({ ...before, [id]: error.problem }));
+      if (order.status !== "PREPARING") setNumbers(({ [id]: _, ...rest }) => rest);
       return false;
     }
   };
@@ -76,23 +81,39 @@ export function PackingPage() {
   };
   const packing: Column<Order> = {
     title: text.pack,
-    cell: (row, update) =>
-      row.packedAt
-        ? text.packed
-        : has("CELLAR") &&
-          isToPack(changed[row.id] ?? row) && (
-            <button
-              class="button"
-              type="button"
-              aria-disabled={isBusy}
-              onClick={() => void run(async () => update(await pack(row)))}
-            >
-              {text.packNow}
-            </button>
-          ),
+    cell: (row, update, isOver) => {
+      const order = changed[row.id] ?? row;
+      if (isOver || order.status !== "PREPARING" || order.hold) return null;
+      const markPacked = () => attempt(row.id, async () => update(await pack(row)));
+      return (
+        <div class="row">
+          {has("CELLAR") && (
+            <a class="button" href={benchOf(row)}>
+              {text.checkBottles}
+            </a>
+          )}
+          {row.packedAt ? (
+            <span class="badge success">{text.packed}</span>
+          ) : (
+            has("CELLAR") &&
+            isToPack(order) && (
+              <button
+                class="button"
+                type="button"
+                aria-disabled={isBusy}
+                onClick={() => void run(markPacked)}
+              >
+                {text.packNow}
+              </button>
+            )
+          )}
+        </div>
+      );
+    },
   };
   return (
     <Board title={text.areas.packing}>
+      {has("CELLAR") && <Steps q={search.get("q")} isPickupOnly={isPickupOnly} />}
       <SearchForm label={text.find} hint={text.findOrder}>
         <Select
           name="status"
@@ -108,23 +129,24 @@ export function PackingPage() {
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
           { title: text.wine, cell: winesOf },
           { title: text.goesTo, cell: (row) => <Destination order={row} /> },
-          ...(status === "PREPARING" && !isPickupOnly ? [packing] : []),
+          ...(status === "PREPARING" ? [packing] : []),
           { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
           {
             title: isPickupOnly ? text.action : text.trackingNumber,
-            cell: (row) => {
+            cell: (row, _, isOver) => {
               const { id, status, shipment, hold, refunded } = changed[row.id] ?? row;
               if (refunded) return <span class="badge ended">{text.orderRefunded}</span>;
               if (shipment) return `${shipment.carrier} ${numbersOf(shipment).join(", ")}`;
               if (hold) return <span class="badge danger">{text.holdReasons[hold]}</span>;
               if (status !== "PREPARING") return changed[id] && text.orderStates[status];
+              if (isOver && !numbers[id]) return <Gone id={id} />;
               if (!has("CELLAR")) return null;
               return isPickupOnly || row.fulfilment?.type === "PICKUP" ? (
                 <button
                   class="button"
                   type="button"
                   aria-disabled={isBusy}
-                  onClick={() => void run(() => post(id, "readiness", {}))}
+                  onClick={() => void run(() => attempt(id, () => post(id, "readiness", {})))}
                 >
                   {text.readyNow}
                 </button>
@@ -175,7 +197,13 @@ export function PackingPage() {
       {Object.entries(refusals).map(([id, refusal]) => (
         <div class="row" key={id}>
           <OrderLink id={id} />
-          <Failure of={refusal} />
+          {changed[id]?.status === "CANCELLED" ? (
+            <p class="notice danger" role="alert">
+              {text.cancelledMeanwhile}
+            </p>
+          ) : (
+            <Failure of={refusal} />
+          )}
         </div>
       ))}
       <Failure of={problem} />
@@ -191,13 +219,18 @@ const pack = ({ id }: Order) =>
 
 /** All orders that the search finds, as in the packing list. */
 async function packAll(search: URLSearchParams, packOne: (order: Order) => Promise<unknown>) {
-  for (let after = ""; ;) {
-    const path = `/api/orders?${search}&size=100${after}`;
-    const { content } = await retryWhenLimited(() => get<PageOf<Order>>(path));
-    if (content.length === 0) return;
-    for (const order of content.filter(isToPack)) await packOne(order);
-    after = `&after=${content.at(-1)!.id}`;
-  }
+  for (const order of (await allOrders(search)).filter(isToPack)) await packOne(order);
+}
+
+/** What has become of an order that has left the list. */
+function Gone({ id }: { id: string }) {
+  const status = useLoaded<Order>(`/api/orders/${id}`).data?.status;
+  if (!status) return null;
+  return (
+    <span class={`badge ${status === "CANCELLED" ? "danger" : ""}`}>
+      {text.orderStates[status]}
+    </span>
+  );
 }
 
 type NumbersProps = { of: string; numbers: string[]; onChange: (numbers: string[]) => void };

@@ -12,7 +12,7 @@ import { Since } from "../Since";
 import { may } from "../staff";
 import { text } from "../text";
 import { winesOf } from "./OrdersPage";
-import { Reason } from "../Board";
+import { CustomerMessage, Reason } from "../Board";
 
 /** What the customer got back, or is to get. */
 export function Refunds({ refunds, reload }: { refunds: Refund[]; reload: () => Promise<void> }) {
@@ -180,13 +180,7 @@ export function RefundForm({ order, reload }: { order: Order; reload: () => Prom
         <span>{text.restock}</span>
       </label>
       <Reason key={`reason ${made}`} />
-      <Field
-        key={`message ${made}`}
-        name="message"
-        label={text.forCustomer}
-        hint={text.forCustomerHint}
-        maxLength={500}
-      />
+      <CustomerMessage key={`message ${made}`} />
       <ul class="preview">
         <li>{text.customerGets(money(amount))}</li>
         {isEnd && <li>{text.orderEnds}</li>}

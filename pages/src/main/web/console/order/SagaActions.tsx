@@ -6,7 +6,7 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import type { Preview, Saga, SagaAction, SagaState } from "../api";
 import { text } from "../text";
-import { Reason } from "../Board";
+import { CustomerMessage, Reason } from "../Board";
 
 /** The states in which the saga can be cancelled. Later, order-service cancels the order. */
 const CANCELABLE: SagaState[] = [
@@ -45,11 +45,11 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
   );
 
   const submit = (event: SubmitEvent) => {
-    const { reason } = fieldsOf(event);
+    const { reason, message } = fieldsOf(event);
     const form = event.currentTarget as HTMLFormElement;
     void run(async () => {
       const after = await call<Saga>("POST", `${path}/${action!.toLowerCase()}`, {
-        body: { reason },
+        body: { reason, ...(message && { message }) },
       });
       form.reset();
       setDone(text.actionDone(text.actions[action!], text.states[after.state]));
@@ -80,6 +80,7 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
             </fieldset>
             {preview && <Effect action={action} preview={preview} hasCoupon={hasCoupon} />}
             <Reason />
+            {action === "CANCEL" && <CustomerMessage />}
             <Failure of={problem} />
             <button
               class={action === "CANCEL" ? "button danger" : "button primary"}

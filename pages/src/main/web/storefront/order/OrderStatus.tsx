@@ -138,6 +138,7 @@ function Ended({
         {detail} {isPlain && text.money[moneyOf(entries)](order.total)}{" "}
         {order.discount > 0 && text.couponBack}
       </p>
+      {order.cancellationMessage && <p class="notice">{order.cancellationMessage}</p>}
       <div class="row">
         {line && order.lines.length === 1 && (
           <a class="button primary" href={`/products/${line.productId}`}>

@@ -36,37 +36,39 @@ export function Timeline({ order, entries }: { order: Order; entries: TimelineEn
 function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string | undefined {
   const text = messages.timeline;
   const { step, outcome, reason } = entry;
-  // These entries contain numbers that a later reduction has changed.
-  const isReduced = all.some(
-    (other) => other.step === "CANCELLATION" || isPartialRefund(other, order),
-  );
+  // The order has today's numbers, an entry those of its time. The version before sends none.
+  const { amount, bottles } = entry;
+  const withAmount = (words: (amount: number) => string) =>
+    amount === undefined ? entry.detail : words(amount);
   const alike = all.filter((other) => other.step === step && other.outcome === outcome);
   switch (`${step} ${outcome}`) {
     case "ORDER DONE":
       return text.placed;
     case "CHECK_STOCK DONE":
-      return isReduced ? entry.detail : text.setAside(bottlesOf(order));
+      return bottles === undefined ? entry.detail : text.setAside(bottles);
     case "CHECK_STOCK WAITING":
       return text.inQueue;
     case "CHECK_STOCK ENDED":
       return text.stockBack;
     case "APPLY_COUPON DONE":
-      return isReduced ? entry.detail : text.couponUsed(order.discount);
+      return withAmount(text.couponUsed);
     case "APPLY_COUPON REFUSED":
       if (!reason) return text.couponLost;
       break;
     case "APPLY_COUPON ENDED":
       return text.couponBack;
-    case "PAYMENT WAITING":
+    case "PAYMENT WAITING": {
       // One entry for each new deadline; only the last one is shown.
       if (entry !== alike.at(-1)) return undefined;
-      return isReduced ? entry.detail : text.toPay(order.total, order.paymentDueAt);
+      const due = amountDue(entry, all, order);
+      return due === undefined ? entry.detail : text.toPay(due, order.paymentDueAt);
+    }
     case "PAYMENT DONE": {
-      const words = [text.approved, undefined, isReduced ? entry.detail : text.paid(order.total)];
+      const words = [text.approved, undefined, withAmount(text.paid)];
       return words[alike.indexOf(entry)];
     }
     case "PAYMENT ENDED":
-      return isReduced ? entry.detail : text.refunded(order.total);
+      return withAmount(text.refunded);
     case "SHIPMENT DONE": {
       const isLast = entry === alike.at(-1);
       if (isLast && order.status === "DELIVERED") return text.delivered;
@@ -97,8 +99,15 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
     : text.refused[reason];
 }
 
-const isPartialRefund = ({ step, outcome }: TimelineEntry, { status }: Order) =>
-  step === "PAYMENT" && outcome === "ENDED" && status !== "CANCELLED";
+/** With a delivery that was chosen later, and with lines that were cancelled later. */
+function amountDue(entry: TimelineEntry, all: TimelineEntry[], order: Order) {
+  const next = all
+    .slice(all.indexOf(entry))
+    .find(({ step, outcome, amount }) =>
+      step === "PAYMENT" ? outcome === "DONE" && amount !== undefined : step === "CANCELLATION",
+    );
+  return next ? (next.amount ?? entry.amount) : order.total;
+}
 
 /** Whether the money of an ended order is returned already, still being returned, was only authorised, or
  * was never asked for. Some providers charge when they authorise. */

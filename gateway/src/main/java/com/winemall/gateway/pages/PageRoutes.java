@@ -84,7 +84,10 @@ class PageRoutes {
         var reading = methods(HttpMethod.GET, HttpMethod.HEAD);
         var routes =
                 RouterFunctions.route()
-                        .route(reading.and(path(Bundle.ASSETS + "{name}")), this::asset);
+                        .route(reading.and(path(Bundle.ASSETS + "{name}")), this::asset)
+                        .route(
+                                reading.and(path("/console/barcodes/{digits:[0-9]{10}}")),
+                                PageRoutes::barcode);
         bundle.get()
                 .entryPoints()
                 .forEach((page, entryPoint) ->
@@ -98,6 +101,13 @@ class PageRoutes {
                         reading.and(NOT_PAGES.negate()).and(PageRoutes::isFromBrowser),
                         request -> notFound(request, Bundle.STOREFRONT))
                 .build();
+    }
+
+    private static Mono<ServerResponse> barcode(ServerRequest request) {
+        return ServerResponse.ok()
+                .contentType(MediaType.valueOf("image/svg+xml"))
+                .cacheControl(FOREVER)
+                .bodyValue(Barcode.of(request.pathVariable("digits")));
     }
 
     private static boolean isFromBrowser(ServerRequest request) {

@@ -58,6 +58,7 @@ class ConsoleIT {
                     "/console/stock",
                     "/console/stock/" + FakeShop.ALMAVIVA,
                     "/console/coupons",
+                    "/console/holidays",
                     "/console/mails",
                     "/console/dead-letters",
                     "/console/audit",

@@ -155,6 +155,34 @@ class DeliveryPagesIT {
     }
 
     @Test
+    void a_refund_changes_nothing_that_the_timeline_has_told(Page page) {
+        var order = shop.orders.get("PREPARING");
+        shop.timelines
+                .get("PREPARING")
+                .add(
+                        Map.of(
+                                "at",
+                                "2026-01-01T00:00:00Z",
+                                "step",
+                                "PAYMENT",
+                                "outcome",
+                                "ENDED",
+                                "detail",
+                                "",
+                                "amount",
+                                10_000));
+        order.putAll(Map.of("discount", 60_000L, "total", 440_000L));
+        shop.change(order, "CANCELLED", "OPERATOR");
+
+        open(page, "/orders/PREPARING");
+
+        assertThat(page.locator(".timeline"))
+                .containsText(
+                        Pattern.compile(
+                                "takes 50,000 won off.*Pay 450,000.*You paid 450,000.*refunded 10,000.*refunded 440,000"));
+    }
+
+    @Test
     void an_order_is_repeated_as_far_as_its_wine_is_in_stock(Page page) {
         shop.wines.get(FakeShop.ALMAVIVA).put("available", 1);
         open(page, "/orders/DELIVERED");
@@ -177,7 +205,7 @@ class DeliveryPagesIT {
         open(page, "/console/packing");
         assertThat(page.getByText("Note to the courier: Ring twice")).isVisible();
         button(page, "Mark as packed").click();
-        assertThat(page.locator("td:text-is('packed')")).isVisible();
+        assertThat(page.locator("td .badge:text-is('packed')")).isVisible();
 
         page.getByLabel("Tracking number").fill("7001");
         button(page, "Another parcel").click();
@@ -214,6 +242,7 @@ class DeliveryPagesIT {
         assertThat(page.getByText("1 order shipped")).isVisible();
         assertThat(page.getByText("CJ 7002")).isVisible();
         assertThat(page.locator(".row:has(> [role=alert]) > a")).hasAttribute("href", first);
+        assertThat(page.getByText("This order was cancelled. Do not send it")).isVisible();
     }
 
     @Test

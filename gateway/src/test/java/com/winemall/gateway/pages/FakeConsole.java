@@ -67,6 +67,10 @@ final class FakeConsole {
         return answers.lists().get(path);
     }
 
+    void setList(String path, List<Map<String, Object>> rows) {
+        answers.lists().put(path, rows);
+    }
+
     RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
                 .GET("/api/orders/{id}/refunds", request -> json(refunds(request.path())))

@@ -111,6 +111,7 @@ final class FakeShop {
     final FakeAllocations allocations = new FakeAllocations();
     final FakeDeliveries deliveries = new FakeDeliveries(this);
     final FakeConsole console = new FakeConsole();
+    final FakeOffice office = new FakeOffice();
     final FakePhotos photos = new FakePhotos(wines);
     final Map<String, Map<String, Object>> orders = new ConcurrentHashMap<>();
     final Map<String, List<Map<String, Object>>> timelines = new ConcurrentHashMap<>();
@@ -173,6 +174,7 @@ final class FakeShop {
     /// Resets the shop to its initial data.
     void open() {
         providers.reset();
+        office.open();
         role = "CUSTOMER";
         code = "";
         agency = Map.of();
@@ -334,6 +336,7 @@ final class FakeShop {
                 .add(releases.routes())
                 .add(FakeStores.routes())
                 .add(deliveries.routes())
+                .add(office.routes())
                 .add(photos.routes())
                 .add(console.routes())
                 .filter(this::allowed)
@@ -589,6 +592,15 @@ final class FakeShop {
         Map<String, Object> entry = new HashMap<>();
         entry.putAll(Map.of("at", Instant.now().toString(), "step", step, "outcome", outcome));
         entry.put("detail", step + " " + outcome);
+        if (step.equals("PAYMENT") || step.equals("APPLY_COUPON")) {
+            entry.put("amount", order.get(step.equals("PAYMENT") ? "total" : "discount"));
+        } else if (step.equals("CHECK_STOCK")) {
+            entry.put(
+                    "bottles",
+                    list(order, "lines").stream()
+                            .mapToInt(line -> (int) line.get("quantity"))
+                            .sum());
+        }
         if (order.get("reason") != null) {
             entry.put("reason", order.get("reason"));
         }
@@ -693,7 +705,21 @@ final class FakeShop {
 
     private Mono<ServerResponse> cancel(ServerRequest request) {
         var order = orders.get(request.pathVariable("id"));
-        return ServerResponse.accepted().bodyValue(change(order, "CANCELLED", "CUSTOMER_REQUEST"));
+        return request.bodyToMono(OBJECT)
+                .defaultIfEmpty(Map.of())
+                .flatMap(body -> {
+                    boolean byStaff = body.containsKey("message");
+                    if (byStaff) {
+                        order.put("cancellationMessage", body.get("message"));
+                        order.put("cancellationNote", body.get("reason"));
+                    }
+                    return ServerResponse.accepted()
+                            .bodyValue(
+                                    change(
+                                            order,
+                                            "CANCELLED",
+                                            byStaff ? "OPERATOR" : "CUSTOMER_REQUEST"));
+                });
     }
 
     private Mono<ServerResponse> makeReady(ServerRequest request) {

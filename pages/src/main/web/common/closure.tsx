@@ -1,0 +1,29 @@
+import { messages } from "../messages";
+import type { Api } from "./api";
+import { language } from "./language";
+import { createStore } from "./store";
+import { useLoaded } from "./useLoaded";
+import { useEffect } from "preact/hooks";
+
+const PACE = 60_000;
+
+/** The shop's present or next holidays. */
+export const holidays = createStore<Api["ClosureView"] | undefined>(undefined);
+
+/** Loads [holidays], once for a document. */
+export function useHolidays() {
+  const { data } = useLoaded<Api["ClosureView"]>("/api/closure", (it) => it.closure && PACE);
+  useEffect(() => holidays.set(data), [data]);
+}
+
+/** Until when the shop is closed, and why. Nothing while it is open. */
+export function ClosedNotice() {
+  const { closed, closure } = holidays.use() ?? {};
+  if (!closed || !closure) return null;
+  return (
+    <p class="notice warning" role="status">
+      <b>{messages.problems.SHOP_CLOSED}</b> {messages.retry.from(closure.until)}{" "}
+      {closure.message[language]}
+    </p>
+  );
+}

@@ -1,0 +1,130 @@
+import type { Api, PageOf, SaleEvent } from "../common/api";
+import { now } from "../common/clock";
+import { holidays } from "../common/closure";
+import { Failure } from "../common/Failure";
+import { Field, fieldsOf } from "../common/Field";
+import { deadline, instantOf, minuteOf } from "../common/format";
+import { language } from "../common/language";
+import { call } from "../common/session";
+import { useAction } from "../common/useAction";
+import { useLoaded } from "../common/useLoaded";
+import { Board } from "./Board";
+import { Section } from "./Section";
+import { text } from "./text";
+
+const PATH = "/api/closure";
+const DAY = 86_400_000;
+
+type Closure = Api["Closure"];
+
+/** The day in the shop's zone, for a form. */
+const dayOf = (at: number) => minuteOf(new Date(at).toISOString()).slice(0, 10);
+
+/** Closes the shop for whole days, and opens it again. */
+export function HolidaysPage() {
+  const view = holidays.use();
+  const { isBusy, problem, run } = useAction();
+  if (!view) return <main id="main" class="page" aria-busy="true" />;
+
+  const { closed, closure } = view;
+  const open = async () => {
+    await call("DELETE", PATH);
+    holidays.set({ closed: false });
+  };
+  return (
+    <Board title={text.areas.holidays}>
+      <Section title={closed ? text.shopClosed : text.shopOpen} span={6}>
+        <p role="status">
+          {closure
+            ? text.closedBetween(deadline(closure.from), deadline(closure.until))
+            : text.noHolidays}
+        </p>
+        {closure && (
+          <>
+            <p class="notice">{closure.message[language]}</p>
+            <Releases during={closure} />
+            <div class="row">
+              <button class="button primary" aria-disabled={isBusy} onClick={() => void run(open)}>
+                {closed ? text.openShop : text.noHolidaysAfterAll}
+              </button>
+            </div>
+          </>
+        )}
+        <Failure of={problem} />
+      </Section>
+      <Section title={closure ? text.changeHolidays : text.closeShop} span={6}>
+        <HolidaysForm key={JSON.stringify(closure)} closure={closure} />
+      </Section>
+    </Board>
+  );
+}
+
+function HolidaysForm({ closure }: { closure: Closure | undefined }) {
+  const { isBusy, problem, run } = useAction();
+  const today = dayOf(now());
+  const submit = (event: SubmitEvent) => {
+    const { first, last, ko, en } = fieldsOf(event);
+    const dayAfter = new Date(Date.parse(last!) + DAY).toISOString().slice(0, 10);
+    const body = {
+      from: instantOf(`${first}T00:00`),
+      until: instantOf(`${dayAfter}T00:00`),
+      message: { ko: ko || en, en: en || ko },
+    };
+    void run(async () => holidays.set(await call("PUT", PATH, { body })));
+  };
+  return (
+    <form class="stack" onSubmit={submit}>
+      <p>{text.closingDetail}</p>
+      <div class="row">
+        <Field
+          type="date"
+          name="first"
+          label={text.firstDayClosed}
+          defaultValue={closure ? dayOf(Date.parse(closure.from)) : today}
+          required
+        />
+        <Field
+          type="date"
+          name="last"
+          label={text.lastDayClosed}
+          min={today}
+          defaultValue={closure && dayOf(Date.parse(closure.until) - 1)}
+          required
+        />
+      </div>
+      {(["ko", "en"] as const).map((it) => (
+        <Field
+          name={it}
+          label={text.whyClosed[it]}
+          maxLength={300}
+          defaultValue={closure?.message[it]}
+          required={it === language}
+        />
+      ))}
+      {problem?.code === "INVALID_REQUEST" ? (
+        <p class="notice danger" role="alert">
+          {text.wrongHolidays}
+        </p>
+      ) : (
+        <Failure of={problem} />
+      )}
+      <div class="row">
+        <button class="button" aria-disabled={isBusy}>
+          {closure ? text.saveHolidays : text.closeShop}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+/** They keep their times, and take no entries meanwhile. */
+function Releases({ during: { from, until } }: { during: Closure }) {
+  const all = useLoaded<PageOf<SaleEvent>>("/api/events?size=100").data?.content ?? [];
+  const names = all
+    .filter(({ status }) => status !== "CLOSED")
+    .filter((it) => Date.parse(it.startsAt) < Date.parse(until))
+    .filter((it) => Date.parse(it.endsAt) > Date.parse(from))
+    .map(({ name }) => name);
+  if (names.length === 0) return null;
+  return <p class="notice warning">{text.releasesInHolidays(names.join(", "))}</p>;
+}

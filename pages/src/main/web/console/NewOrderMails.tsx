@@ -1,0 +1,34 @@
+import type { Api } from "../common/api";
+import { Change } from "../common/Change";
+import { Field } from "../common/Field";
+import { call } from "../common/session";
+import { useLoaded } from "../common/useLoaded";
+import { Section } from "./Section";
+import { text } from "./text";
+
+const PATH = "/api/notifications/new-order-recipients";
+
+/** Which addresses of staff get a mail for each paid order. */
+export function NewOrderMails() {
+  const { data, reload } = useLoaded<Api["Recipients"]>(PATH);
+  if (!data) return null;
+  const save = async ({ addresses }: Record<string, string>) => {
+    await call("PUT", PATH, { body: { addresses: addresses!.split(",").filter(Boolean) } });
+    await reload();
+  };
+  return (
+    <Section title={text.newOrderMails} span={6}>
+      <p role="status">{text.newOrderMailsGoTo(data.addresses.join(", "))}</p>
+      <Change title={text.chooseRecipients} button={text.saveRecipients} action={save}>
+        <Field
+          type="email"
+          multiple
+          name="addresses"
+          label={text.staffAddresses}
+          hint={text.staffAddressesHint}
+          defaultValue={data.addresses.join(",")}
+        />
+      </Change>
+    </Section>
+  );
+}

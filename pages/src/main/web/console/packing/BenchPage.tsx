@@ -1,0 +1,235 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { FulfilmentTypes, Order, PageOf, Store, Wine } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { fieldsOf } from "../../common/Field";
+import type { Member } from "../../common/member";
+import { Parcels } from "../../common/Parcels";
+import { call, get } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { Board } from "../Board";
+import { CarrierField } from "../order/CarrierField";
+import { shortId, winesOf } from "../order/OrdersPage";
+import paths from "../paths.json";
+import { Section } from "../Section";
+import { has } from "../staff";
+import { text } from "../text";
+import { benchOf, isToGiveOut, nextOf, slipOf, WAITING } from "./orders";
+import { Recipient } from "./Recipient";
+import { ScanField } from "./ScanField";
+
+const PACE = 3_000;
+
+/** Packs one order: its bottles are scanned or ticked, then it is shipped or made ready. */
+export function BenchPage({ id }: { id: string }) {
+  const { data: order, problem, reload } = useLoaded<Order>(`/api/orders/${id}`, () => PACE);
+  const customer = useLoaded<Member>(order?.customerId && `/api/users/${order.customerId}`).data;
+  const stores = useLoaded<Store[]>("/api/stores").data;
+  const action = useAction();
+  if (problem) return <Board title={text.noSuchOrder} />;
+  if (!order) return <main id="main" class="page" aria-busy="true" />;
+
+  /** After a refusal, too, the page shows what has become of the order. */
+  const post = (step: string, body?: unknown) =>
+    void action.run(() => call("POST", `/api/orders/${id}/${step}`, { body }).finally(reload));
+  const isOpen = isToGiveOut(order);
+  return (
+    <Board
+      title={text.packOrder(shortId(id))}
+      aside={
+        <>
+          <a href={slipOf(order)}>{text.printSlips(1)}</a>
+          <a href={`/console/orders/${id}`}>{text.theOrder}</a>
+          <a href={paths.packing}>{text.backToPacking}</a>
+        </>
+      }
+    >
+      <Section title={isOpen ? text.intoTheBox : winesOf(order)} span={7}>
+        {isOpen && has("CELLAR") ? (
+          // A refund meanwhile begins the count anew.
+          <Packing key={winesOf(order)} order={order} post={post} isBusy={action.isBusy} />
+        ) : (
+          <Outcome order={order} />
+        )}
+        {isOpen && <Failure of={action.problem} />}
+      </Section>
+      <Section title={text.recipient} span={5}>
+        <Recipient order={order} customer={customer?.name} stores={stores} />
+      </Section>
+    </Board>
+  );
+}
+
+type Props = { order: Order; post: (step: string, body?: unknown) => void; isBusy: boolean };
+
+function Packing({ order, post, isBusy }: Props) {
+  const [counts, setCounts] = useState<Record<string, number>>({});
+  const wines = useWines(order);
+  const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
+  const way = order.fulfilment?.type;
+  const isComplete = order.lines.every((line) => counts[line.productId] === line.quantity);
+  useEffect(() => {
+    if (isComplete && way === "DELIVERY" && !order.packedAt) post("packing");
+  }, [isComplete]);
+
+  const count = (code: string) => {
+    const wine = wines.find(({ sku, lwin }) => [sku, lwin].includes(code));
+    const line = order.lines.find(({ productId }) => productId === wine?.id);
+    if (!line) return undefined;
+    const before = counts[line.productId] ?? 0;
+    if (before === line.quantity) return text.oneTooMany(line.name ?? "");
+    setCounts({ ...counts, [line.productId]: before + 1 });
+    return true;
+  };
+  return (
+    <>
+      <ScanField label={text.scanBottle} isFocused={!isComplete} onCode={count} />
+      <ul class="to-pack">
+        {order.lines.map(({ productId, name, quantity }) => (
+          <li key={productId}>
+            <label class="check">
+              <input
+                type="checkbox"
+                checked={counts[productId] === quantity}
+                onChange={({ currentTarget }) =>
+                  setCounts({ ...counts, [productId]: currentTarget.checked ? quantity : 0 })
+                }
+              />
+              <span>
+                <b>{quantity} ×</b> {name}
+              </span>
+            </label>
+            <span role="status">
+              {counts[productId] ?? 0} / {quantity}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {!isComplete && !order.packedAt ? (
+        <p class="soft">{text.tickFirst}</p>
+      ) : (
+        <>
+          {way !== "DELIVERY" && offered?.pickup && (
+            <div class="row">
+              <button
+                class="button primary"
+                aria-disabled={isBusy}
+                onClick={() => post("readiness", {})}
+              >
+                {text.readyNow}
+              </button>
+              <span>{text.readyDetail}</span>
+            </div>
+          )}
+          {(way ? order.packedAt : offered?.delivery) && (
+            <ShipForm order={order} post={post} isBusy={isBusy} isFocused={isComplete} />
+          )}
+        </>
+      )}
+    </>
+  );
+}
+
+/** For their codes. Without them, bottles can still be ticked. */
+function useWines({ lines }: Order): Wine[] {
+  const [wines, setWines] = useState<Wine[]>([]);
+  const { run } = useAction();
+  const load = () =>
+    Promise.all(lines.map(({ productId }) => get<Wine>(`/api/products/${productId}`)));
+  useEffect(() => void run(async () => setWines(await load())), []);
+  return wines;
+}
+
+/** A scanner ends each label with Enter, which adds a field for another parcel. */
+function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boolean }) {
+  const form = useRef<HTMLFormElement>(null);
+  const [numbers, setNumbers] = useState([""]);
+  useEffect(() => {
+    const fields = form.current!.querySelectorAll<HTMLElement>(".tracking-number");
+    if (isFocused || numbers.length > 1) fields[fields.length - 1]!.focus();
+  }, [isFocused, numbers.length]);
+
+  const typed = [...new Set(numbers.map((it) => it.trim()).filter(Boolean))];
+  const ship = (event: SubmitEvent) => {
+    const { carrier } = fieldsOf(event);
+    const [trackingNumber, ...moreTrackingNumbers] = typed;
+    localStorage.setItem("carrier", carrier!);
+    post("shipment", { carrier, trackingNumber, moreTrackingNumbers });
+  };
+  const onEnter = (event: KeyboardEvent & { currentTarget: HTMLInputElement }) => {
+    if (event.key !== "Enter" || !event.currentTarget.value) return;
+    event.preventDefault();
+    if (numbers.at(-1)) setNumbers([...numbers, ""]);
+  };
+  return (
+    <>
+      <p class="notice success" role="status">
+        {text.packedNowShip}
+      </p>
+      <form class="stack" ref={form} onSubmit={ship}>
+        <CarrierField value={localStorage.getItem("carrier") ?? undefined} />
+        {numbers.map((number, index) => (
+          <div class="field">
+            <label for={`parcel-${index}`}>
+              {index === 0 ? text.trackingNumber : text.furtherParcel(index + 1)}
+            </label>
+            <input
+              class="input tracking-number"
+              id={`parcel-${index}`}
+              autoComplete="off"
+              required={index === 0}
+              value={number}
+              onKeyDown={onEnter}
+              onInput={({ currentTarget }) => setNumbers(numbers.with(index, currentTarget.value))}
+            />
+          </div>
+        ))}
+        <div class="row">
+          <button class="button primary" aria-disabled={isBusy}>
+            {text.shipParcels(Math.max(1, typed.length))}
+          </button>
+          <button class="button" type="button" onClick={() => setNumbers([...numbers, ""])}>
+            {text.anotherParcel}
+          </button>
+          <Next after={order} label={text.shipLater} />
+        </div>
+      </form>
+    </>
+  );
+}
+
+/** Why there is nothing to pack, and the way to the next order. */
+function Outcome({ order }: { order: Order }) {
+  const { status, hold, shipment, refunded } = order;
+  const isStopped = status === "CANCELLED" || (hold && status === "PREPARING");
+  return (
+    <>
+      <p class={`notice ${isStopped ? "danger" : "success"}`} role={isStopped ? "alert" : "status"}>
+        {status === "CANCELLED"
+          ? text.cancelledMeanwhile
+          : hold && isStopped
+            ? text.holdReasons[hold]
+            : text.orderIs(
+                shortId(order.id),
+                refunded ? text.orderRefunded : text.orderStates[status],
+              )}
+      </p>
+      {shipment && <Parcels of={shipment} />}
+      <div class="row">
+        <Next after={order} label={text.nextOrder} look="primary" />
+      </div>
+      <ScanField label={text.scanSlip} isFocused />
+    </>
+  );
+}
+
+function Next({ after, label, look = "" }: { after: Order; label: string; look?: string }) {
+  const waiting = useLoaded<PageOf<Order>>(WAITING).data?.content;
+  if (!waiting) return null;
+  const next = nextOf(waiting, after);
+  return (
+    <a class={`button ${look}`} href={next ? benchOf(next) : paths.packing}>
+      {next ? label : text.noOtherOrder}
+    </a>
+  );
+}

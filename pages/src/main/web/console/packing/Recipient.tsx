@@ -1,0 +1,33 @@
+import type { Order, Store } from "../../common/api";
+import { language } from "../../common/language";
+import { Destination } from "../order/Destination";
+import { text } from "../text";
+
+type Props = { order: Order; customer: string | undefined; stores: Store[] | undefined };
+
+/** Who has ordered, and the store or the address. */
+export function Recipient({ order, customer, stores }: Props) {
+  const storeId = order.pickup?.storeId ?? order.fulfilment?.storeId;
+  const store = stores?.find(({ id }) => id === storeId);
+  return (
+    <dl class="facts recipient">
+      <div>
+        <dt>{text.customer}</dt>
+        <dd>{customer ?? "–"}</dd>
+      </div>
+      {store ? (
+        <div>
+          <dt>{text.pickupAt}</dt>
+          <dd>
+            {store.name[language]}, {store.address[language]}
+          </dd>
+        </div>
+      ) : (
+        <div>
+          <dt>{text.goesTo}</dt>
+          <dd>{order.fulfilment ? <Destination order={order} /> : text.notChosen}</dd>
+        </div>
+      )}
+    </dl>
+  );
+}

@@ -1,0 +1,58 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { Order, PageOf } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { Field, fieldsOf } from "../../common/Field";
+import { go } from "../../common/router";
+import { get } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { text } from "../text";
+import { orderNumberIn } from "./Barcode";
+import { benchOf } from "./orders";
+
+type Props = {
+  label: string;
+  /** Takes the focus, so that a scanner needs no click. */
+  isFocused?: boolean;
+  /** Gets each code first. Returns why it is refused, true if it was used, or undefined. */
+  onCode?: (code: string) => string | true | undefined;
+};
+
+/** Takes what a scanner types, or a person. The code of a slip opens its order. */
+export function ScanField({ label, isFocused, onCode }: Props) {
+  const form = useRef<HTMLFormElement>(null);
+  const [refusal, setRefusal] = useState("");
+  const { problem, run } = useAction();
+  useEffect(() => {
+    // After the page has focused its heading.
+    const timer = setTimeout(() => isFocused && form.current!.querySelector("input")!.focus());
+    return () => clearTimeout(timer);
+  }, [isFocused]);
+
+  const openOrder = async (code: string) => {
+    const number = orderNumberIn(code);
+    const found = number && (await get<PageOf<Order>>(`/api/orders?scope=all&q=${number}`));
+    const orders = found ? found.content.filter(({ id }) => id.endsWith(number)) : [];
+    const order = orders.find(({ status }) => status === "PREPARING") ?? orders.at(-1);
+    if (order) go(benchOf(order));
+    else setRefusal(onCode ? text.notOfThisOrder(code) : text.noOrderUnder(code));
+  };
+  const submit = (event: SubmitEvent) => {
+    const code = fieldsOf(event)["code"]!.trim();
+    form.current!.reset();
+    if (!code) return;
+    const used = onCode?.(code);
+    setRefusal(typeof used === "string" ? used : "");
+    if (!used) void run(() => openOrder(code));
+  };
+  return (
+    <form class="stack" ref={form} onSubmit={submit}>
+      <Field name="code" label={label} autoComplete="off" enterKeyHint="go" />
+      {refusal && (
+        <p class="notice danger" role="alert">
+          {refusal}
+        </p>
+      )}
+      <Failure of={problem} />
+    </form>
+  );
+}

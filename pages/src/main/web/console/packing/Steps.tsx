@@ -1,0 +1,53 @@
+import type { Order, PageOf } from "../../common/api";
+import { useLoaded } from "../../common/useLoaded";
+import paths from "../paths.json";
+import { Section } from "../Section";
+import { text } from "../text";
+import { benchOf, nextOf, WAITING } from "./orders";
+import { ScanField } from "./ScanField";
+import { TrackingFile } from "./TrackingFile";
+
+const PACE = 10_000;
+
+/** The work of a packing day, in its order.
+ *
+ * @param q what the list is searched for */
+export function Steps({ q, isPickupOnly }: { q: string | null; isPickupOnly: boolean }) {
+  const waiting = useLoaded<PageOf<Order>>(WAITING, () => PACE).data?.content;
+  const first = waiting && nextOf(waiting);
+  return (
+    <>
+      <Section title={text.stepPrint} span={3}>
+        <p>{text.slipsDetail}</p>
+        <div class="row">
+          <a class="button" href={q ? `${paths.slips}?${new URLSearchParams({ q })}` : paths.slips}>
+            {text.slips}
+          </a>
+        </div>
+      </Section>
+      <Section title={text.stepPack} span={4}>
+        <div class="row">
+          {first ? (
+            <a class="button primary" href={benchOf(first)}>
+              {text.startPacking}
+            </a>
+          ) : (
+            waiting && <p>{text.allPacked}</p>
+          )}
+        </div>
+        <ScanField label={text.scanSlip} />
+      </Section>
+      {!isPickupOnly && (
+        <Section title={text.stepShip} span={5}>
+          <p>{text.shipDetail}</p>
+          <details>
+            <summary>{text.numbersFromFile}</summary>
+            <div class="stack">
+              <TrackingFile />
+            </div>
+          </details>
+        </Section>
+      )}
+    </>
+  );
+}

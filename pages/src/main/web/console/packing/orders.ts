@@ -1,0 +1,29 @@
+import type { Order, PageOf } from "../../common/api";
+import { retryWhenLimited } from "../../common/retryWhenLimited";
+import { get } from "../../common/session";
+
+export const benchOf = ({ id }: Order) => `/console/packing/${id}`;
+
+export const slipOf = ({ id }: Order) => `/console/packing/slips?order=${id}`;
+
+export const isToGiveOut = ({ status, hold }: Order) => status === "PREPARING" && !hold;
+
+/** All orders that a search finds, page after page. */
+export async function allOrders(search: URLSearchParams): Promise<Order[]> {
+  const all: Order[] = [];
+  for (let after = ""; ; after = `&after=${all.at(-1)!.id}`) {
+    const path = `/api/orders?${search}&size=100${after}`;
+    const { content } = await retryWhenLimited(() => get<PageOf<Order>>(path));
+    if (content.length === 0) return all;
+    all.push(...content);
+  }
+}
+
+/** The order to pack after this one: the next that is not packed, else the next in the list. */
+export function nextOf(waiting: Order[], current?: Order): Order | undefined {
+  const others = waiting.filter((it) => isToGiveOut(it) && it.id !== current?.id);
+  const later = others.filter((it) => !current || it.placedAt > current.placedAt);
+  return [...later, ...others].find((it) => !it.packedAt) ?? later[0];
+}
+
+export const WAITING = "/api/orders?scope=all&status=PREPARING&size=100";
