@@ -14,6 +14,7 @@ import { text } from "./text";
 
 const PATH = "/api/closure";
 const DAY = 86_400_000;
+const LANGUAGES = new Intl.DisplayNames(language, { type: "language" });
 
 type Closure = Api["Closure"];
 
@@ -95,7 +96,7 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
       {(["ko", "en"] as const).map((it) => (
         <Field
           name={it}
-          label={text.whyClosed[it]}
+          label={text.whyClosed(LANGUAGES.of(it)!)}
           maxLength={300}
           defaultValue={closure?.message[it]}
           required={it === language}

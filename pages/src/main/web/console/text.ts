@@ -545,10 +545,7 @@ export const text = {
   ),
   firstDayClosed: t("First day closed", "휴무 시작일"),
   lastDayClosed: t("Last day closed", "휴무 마지막 날"),
-  whyClosed: {
-    ko: t("Why, for customers, in Korean", "고객 안내 문구 (한국어)"),
-    en: t("Why, for customers, in English", "고객 안내 문구 (영어)"),
-  },
+  whyClosed: (name: string) => t(`Why, for customers, in ${name}`, `고객 안내 문구 (${name})`),
   wrongHolidays: t(
     "Give a reason, and a last day that is not before the first and within a year.",
     "안내 문구를 입력하고, 마지막 날은 시작일 이후 1년 이내로 정해 주세요.",
