@@ -1,5 +1,6 @@
 package com.winemall.order.spreadsheet;
 
+import com.winemall.starter.web.Download;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -11,7 +12,6 @@ import java.util.Objects;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
@@ -42,10 +42,7 @@ public final class XlsxWriter {
     /// The answer to a request for a file.
     public static ResponseEntity<StreamingResponseBody> download(
             String name, StreamingResponseBody file) {
-        return ResponseEntity.ok()
-                .contentType(MediaType.parseMediaType(TYPE))
-                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
-                .body(file);
+        return Download.of(name, MediaType.parseMediaType(TYPE), file);
     }
 
     /// Ends the sheet before, and begins one.

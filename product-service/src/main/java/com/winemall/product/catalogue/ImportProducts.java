@@ -72,7 +72,7 @@ class ImportProducts {
         meant.forEach((row, id) -> {
             var before = stored.get(id.toString());
             if (row.hasId() && before == null) {
-                errors.add(new InvalidCell(row.number(), ProductSheet.ID, "is not that of a wine"));
+                errors.add(unknownId(row));
             } else {
                 plan(row, id, before, errors, planned);
             }
@@ -95,7 +95,7 @@ class ImportProducts {
             var found =
                     row.hasId() ? Stream.ofNullable(row.id()).toList() : known.find(row.cells());
             if (row.hasId() && found.isEmpty()) {
-                errors.add(new InvalidCell(row.number(), ProductSheet.ID, "is not that of a wine"));
+                errors.add(unknownId(row));
             } else if (found.size() > 1) {
                 errors.add(
                         new InvalidCell(
@@ -119,6 +119,10 @@ class ImportProducts {
             }
         }
         return meant;
+    }
+
+    private static InvalidCell unknownId(SheetRow row) {
+        return new InvalidCell(row.number(), ProductSheet.ID, "is not that of a wine");
     }
 
     private ProductId newId(SheetRow row, KnownWines known) {

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
@@ -39,10 +38,7 @@ public final class CsvWriter {
     /// The answer to a request for a file.
     public static ResponseEntity<StreamingResponseBody> download(
             String name, StreamingResponseBody file) {
-        return ResponseEntity.ok()
-                .contentType(CSV)
-                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
-                .body(file);
+        return Download.of(name, CSV, file);
     }
 
     public void row(@Nullable Object... values) throws IOException {

@@ -13,6 +13,7 @@ import com.winemall.order.event.EntryOutcome;
 import com.winemall.order.event.EventCache;
 import com.winemall.order.event.EventStatus;
 import com.winemall.order.event.SaleEvent;
+import com.winemall.starter.web.Download;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
@@ -20,7 +21,6 @@ import jakarta.validation.Valid;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -82,12 +82,10 @@ class EventReportController {
                     EventProblem.WRONG_STATUS,
                     "The admission log is available after the event has closed");
         }
-        return ResponseEntity.ok()
-                .contentType(MediaType.APPLICATION_NDJSON)
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        "attachment; filename=\"admissions-%s.ndjson\"".formatted(id))
-                .body(out -> admissions.write(id, out));
+        return Download.of(
+                "admissions-%s.ndjson".formatted(id),
+                MediaType.APPLICATION_NDJSON,
+                out -> admissions.write(id, out));
     }
 
     private static boolean isComplete(SaleEvent event) {
