@@ -953,6 +953,22 @@ paths:
       tags:
       - EventReport
   /api/events/{id}:
+    delete:
+      operationId: eventDelete
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Event
     get:
       operationId: eventOne
       parameters:
@@ -3174,6 +3190,22 @@ paths:
       tags:
       - Term
   /api/products/{id}:
+    delete:
+      operationId: productDelete
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Product
     get:
       operationId: productOne
       parameters:

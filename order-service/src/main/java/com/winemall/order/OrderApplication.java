@@ -96,6 +96,7 @@ public class OrderApplication {
                     .hasRole("ADMIN");
             requests.requestMatchers(HttpMethod.POST, "/api/events").hasRole("ADMIN");
             requests.requestMatchers(HttpMethod.PATCH, "/api/events/*").hasRole("ADMIN");
+            requests.requestMatchers(HttpMethod.DELETE, "/api/events/*").hasRole("ADMIN");
             requests.requestMatchers(
                             AccessRules.reading(
                                     "/api/events",

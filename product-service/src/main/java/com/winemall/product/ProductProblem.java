@@ -10,6 +10,14 @@ public interface ProductProblem {
             new Problem("UNREADABLE_PHOTO", 422, "The shop cannot use this photo");
     Problem STOCK_HELD = new Problem("STOCK_HELD", 409, "These bottles are held for orders");
 
+    Problem PRODUCT_ORDERED =
+            new Problem("PRODUCT_ORDERED", 409, "Customers have ordered the product");
+    Problem PRODUCT_IN_EVENT = new Problem("PRODUCT_IN_EVENT", 409, "A sale event has the product");
+    Problem PRODUCT_AT_FACTORY =
+            new Problem(
+                    "PRODUCT_AT_FACTORY",
+                    409,
+                    "The factory was asked for the product, or has delivered it");
     Problem EVENT_NOT_PLANNED =
             new Problem(
                     "EVENT_NOT_PLANNED",

@@ -34,8 +34,9 @@ public class EventCache implements NotificationListener {
         this.notifications = notifications;
     }
 
+    /// Empty for a deleted event, too.
     public Optional<SaleEvent> find(EventId id) {
-        return known.get(id, events::find);
+        return known.get(id, events::findUndeleted);
     }
 
     /// Tells all instances which events have changed, with the commit of the transaction under way.

@@ -29,6 +29,17 @@ public interface SaleEvents {
 
     Optional<SaleEvent> find(EventId id);
 
+    Optional<SaleEvent> findUndeleted(EventId id);
+
+    /// Takes a locked event out of [#findUndeleted], [#page] and [#count].
+    void markDeleted(EventId id, Instant now);
+
+    /// Whether a customer was ever admitted or queued, as far as admissions are stored.
+    boolean hasCustomers(EventId id);
+
+    /// Whether an allocation is to pass its rest on to the event.
+    boolean isHeir(EventId id);
+
     /// Events whose admissions are not all stored.
     List<SaleEvent> withOpenPools();
 

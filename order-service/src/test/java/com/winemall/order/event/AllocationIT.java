@@ -40,6 +40,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -440,6 +441,60 @@ class AllocationIT {
 
         assertThat(promisedTooMuch).singleElement().asString().contains("promised or sold more");
         assertThat(tookTooMuch).singleElement().asString().contains("than the share");
+    }
+
+    @Test
+    void an_allocation_without_orders_is_deleted_and_its_offers_are_withdrawn() {
+        plan(5, "");
+        list(kim, 3);
+
+        assertThat(delete(id).status()).isEqualTo(204);
+
+        notices.await(it -> it instanceof AllocationWithdrawn && it.customerId().equals(kim.id()));
+        await().atMost(TIMEOUT).until(() -> warehouse.isReturned(eventId()));
+        assertThat(get("/api/allocations/me", token(kim)).body()).isEmpty();
+        assertThat(take(kim, 1, "late").text("code")).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(get("/api/allocations", admin).body().findValuesAsString("id"))
+                .doesNotContain(id);
+        assertThat(delete(id).text("code")).isEqualTo("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void a_customer_who_takes_a_share_in_the_same_moment_keeps_the_allocation_or_gets_no_order() {
+        for (int round = 0; round < 6; round++) {
+            var customer = members.add("Choi", true);
+            plan(5, "");
+            list(customer, 3);
+            var later = CompletableFuture.delayedExecutor(5L * round, TimeUnit.MILLISECONDS);
+            var deletion = CompletableFuture.supplyAsync(() -> delete(id), later);
+
+            var taken = take(customer, 1, "race");
+
+            if (deletion.join().status() == 204) {
+                assertThat(taken.status()).isIn(403, 404);
+                assertThat(get("/api/orders", token(customer)).body().path("content")).isEmpty();
+            } else {
+                assertThat(deletion.join().text("code")).isEqualTo("EVENT_HAS_CUSTOMERS");
+                assertThat(taken.status()).isEqualTo(201);
+                assertThat(status()).isEqualTo("OPEN");
+            }
+        }
+    }
+
+    @Test
+    void a_release_that_is_to_get_the_rest_is_deleted_only_after_the_allocation() {
+        var release =
+                send(HttpMethod.POST, "/api/events", new EventPlanJson().or(wine).json(), admin)
+                        .text("id");
+        plan(5, ",\"leftover\":{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release));
+
+        assertThat(delete(release).text("code")).isEqualTo("EVENT_IS_HEIR");
+        assertThat(delete(id).status()).isEqualTo(204);
+        assertThat(delete(release).status()).isEqualTo(204);
+    }
+
+    private Answer delete(String event) {
+        return send(HttpMethod.DELETE, "/api/events/" + event, null, admin);
     }
 
     private List<String> brokenRules() {

@@ -11,6 +11,7 @@ import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -30,11 +31,13 @@ class ChangeEventIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final RestClient http;
+    private final SaleEvents events;
     private final Warehouse warehouse = new Warehouse();
     private final ProductId wine = new ProductId(UUID.randomUUID());
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
 
-    ChangeEventIT(@LocalServerPort int port) {
+    ChangeEventIT(@LocalServerPort int port, SaleEvents events) {
+        this.events = events;
         http =
                 RestClient.builder()
                         .baseUrl("http://127.0.0.1:" + port)
@@ -203,6 +206,74 @@ class ChangeEventIT {
                 .isEqualTo("FORBIDDEN");
         assertThat(change(new EventId(UUID.randomUUID()), "{}").path("code").asString())
                 .isEqualTo("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void a_planned_event_is_deleted_and_returns_its_units_also_if_the_first_request_is_lost() {
+        var event = created(new EventPlanJson());
+        assertThat(listed()).contains(event.toString());
+        warehouse.silent(true);
+
+        assertThat(delete(event)).isEqualTo("deleted");
+
+        await().atMost(TIMEOUT).until(() -> warehouse.isReturned(event));
+        warehouse.silent(false);
+        await().atMost(TIMEOUT)
+                .until(() -> events.find(event).orElseThrow().status() == EventStatus.CLOSED);
+        assertThat(listed()).doesNotContain(event.toString());
+        assertThat(view(event).path("code").asString()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(enter(event).path("code").asString()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(delete(event)).isEqualTo("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void an_event_that_is_deleted_while_it_asks_for_its_units_never_opens() {
+        warehouse.silent(true);
+        var event = created(new EventPlanJson().startsAt(Instant.now()));
+        await().atMost(TIMEOUT).until(() -> !warehouse.allotments(event).isEmpty());
+
+        assertThat(delete(event)).isEqualTo("deleted");
+        warehouse.repeats(warehouse.allotments(event));
+        warehouse.silent(false);
+
+        await().atMost(TIMEOUT)
+                .until(() -> events.find(event).orElseThrow().status() == EventStatus.CLOSED);
+        assertThat(enter(event).path("code").asString()).isEqualTo("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void an_open_event_is_deleted_only_after_it_was_closed_without_customers() {
+        var unvisited = created(new EventPlanJson());
+        var visited = created(new EventPlanJson());
+        send(HttpMethod.POST, "/api/events/" + unvisited + "/open", null, admin);
+        send(HttpMethod.POST, "/api/events/" + visited + "/open", null, admin);
+        assertThat(delete(unvisited)).isEqualTo("EVENT_STILL_OPEN");
+
+        assertThat(enter(visited).path("outcome").asString()).isEqualTo("ADMITTED");
+        send(HttpMethod.POST, "/api/events/" + visited + "/close", null, admin);
+        send(HttpMethod.POST, "/api/events/" + unvisited + "/close", null, admin);
+
+        await().atMost(TIMEOUT).until(() -> delete(visited).equals("EVENT_HAS_CUSTOMERS"));
+        await().atMost(TIMEOUT).until(() -> delete(unvisited).equals("deleted"));
+        await().atMost(TIMEOUT).until(() -> warehouse.isReturned(unvisited));
+        assertThat(listed()).contains(visited.toString()).doesNotContain(unvisited.toString());
+    }
+
+    /// @return the problem's code, or `deleted`
+    private String delete(EventId event) {
+        var problem =
+                http.delete()
+                        .uri("/api/events/" + event)
+                        .headers(it -> it.setBearerAuth(admin))
+                        .retrieve()
+                        .body(String.class);
+        return problem == null
+                ? "deleted"
+                : JsonMapper.shared().readTree(problem).path("code").asString();
+    }
+
+    private List<String> listed() {
+        return send(HttpMethod.GET, "/api/events", null, admin).findValuesAsString("id");
     }
 
     private EventId created(EventPlanJson plan) {

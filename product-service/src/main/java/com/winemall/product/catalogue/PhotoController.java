@@ -46,6 +46,7 @@ class PhotoController {
                                 select id, :type, :content
                                 from product
                                 where id = :id
+                                for key share
                                 on conflict (product_id)
                                 do update set type = excluded.type, content = excluded.content
                                 """)

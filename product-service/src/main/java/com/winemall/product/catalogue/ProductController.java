@@ -24,15 +24,18 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -42,6 +45,7 @@ class ProductController {
     private final Products products;
     private final ProductQueries queries;
     private final ReviewStockHandler reviewing;
+    private final DeleteProductHandler deleting;
     private final OpenOrders openOrders;
     private final Idempotency idempotency;
     private final TransactionOperations transaction;
@@ -52,6 +56,7 @@ class ProductController {
             Products products,
             ProductQueries queries,
             ReviewStockHandler reviewing,
+            DeleteProductHandler deleting,
             OpenOrders openOrders,
             Idempotency idempotency,
             TransactionOperations transaction,
@@ -60,6 +65,7 @@ class ProductController {
         this.products = products;
         this.queries = queries;
         this.reviewing = reviewing;
+        this.deleting = deleting;
         this.openOrders = openOrders;
         this.idempotency = idempotency;
         this.transaction = transaction;
@@ -120,6 +126,24 @@ class ProductController {
         return new ChangedProduct(
                 found(productId),
                 Boolean.FALSE.equals(body.forSale()) ? openOrders.all(productId) : null);
+    }
+
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void delete(@PathVariable UUID id) {
+        switch (deleting.handle(new ProductId(id))) {
+            case DELETED -> {}
+            case UNKNOWN_PRODUCT -> throw ProductProblem.notFound(id);
+            case ORDERED ->
+                    throw new ProblemException(
+                            ProductProblem.PRODUCT_ORDERED, "Take it off sale instead");
+            case IN_EVENT ->
+                    throw new ProblemException(
+                            ProductProblem.PRODUCT_IN_EVENT, "Delete the sale event first");
+            case AT_FACTORY ->
+                    throw new ProblemException(
+                            ProductProblem.PRODUCT_AT_FACTORY, "Take it off sale instead");
+        }
     }
 
     private static void refuse(List<InvalidField> wrong) {

@@ -79,6 +79,17 @@ public class AllocationChanges implements DueRows {
         return allocations.lock(Set.of(id)).stream().findAny().map(it -> decide(it, rule));
     }
 
+    /// Hides an allocation that was made by mistake (ADR 50).
+    @Transactional
+    public Optional<Refusal> delete(EventId id, String staff) {
+        var refusal = change(id, locked -> locked.withdraw(staff)).orElseThrow();
+        if (refusal.isEmpty()) {
+            allocations.markDeleted(id, clock.instant());
+            log.atInfo().addKeyValue("eventId", id).log("allocation deleted");
+        }
+        return refusal;
+    }
+
     /// Applies product-service's replies. A repeated one has no effect.
     ///
     /// @return those that are not about allocations

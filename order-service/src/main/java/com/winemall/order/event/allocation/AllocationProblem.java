@@ -67,6 +67,9 @@ final class AllocationProblem {
                             Map.of("available", available));
             case Refusal.LessThanTaken(_, var taken) ->
                     ProblemException.invalid("quantity", "must be at least " + taken);
+            case Refusal.HasOrders _ ->
+                    new ProblemException(
+                            EventProblem.EVENT_HAS_CUSTOMERS, "Close the allocation instead");
             case Refusal.WishGranted _ ->
                     new ProblemException(EventProblem.WISH_GRANTED, "Cancel the order instead");
         };

@@ -153,6 +153,10 @@ public class AllocationRequests {
                 });
     }
 
+    public void delete(UUID id, Caller caller) {
+        AllocationProblem.requireNone(changes.delete(new EventId(id), caller.name()));
+    }
+
     /// The units that no order has.
     public int remaining(Allocation allocation) {
         return allocation.plan().quantity() - allocations.drawn(allocation.id());

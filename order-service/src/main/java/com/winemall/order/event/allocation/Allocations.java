@@ -71,8 +71,16 @@ class Allocations {
         ALLOCATION.store(jdbc, List.of(allocation));
     }
 
+    /// Takes it out of [#find], [#page] and [#count].
+    void markDeleted(EventId id, Instant now) {
+        jdbc.sql("update allocation set deleted_at = :now where id = :id")
+                .param("id", id.value())
+                .param("now", utc(now))
+                .update();
+    }
+
     Optional<Allocation> find(EventId id) {
-        return jdbc.sql(SELECT + "where id = :id")
+        return jdbc.sql(SELECT + "where id = :id and deleted_at is null")
                 .param("id", id.value())
                 .query(Allocations::allocation)
                 .optional();
@@ -107,7 +115,8 @@ class Allocations {
         return jdbc.sql(
                         SELECT
                                 + """
-                                where :after::uuid is null or id < :after::uuid
+                                where deleted_at is null
+                                  and (:after::uuid is null or id < :after::uuid)
                                 order by id desc
                                 offset :offset
                                 limit :size
@@ -120,7 +129,9 @@ class Allocations {
     }
 
     long count() {
-        return jdbc.sql("select count(*) from allocation").query(Long.class).single();
+        return jdbc.sql("select count(*) from allocation where deleted_at is null")
+                .query(Long.class)
+                .single();
     }
 
     /// Those whose offers were sent and that have the customer on their list, newest first.

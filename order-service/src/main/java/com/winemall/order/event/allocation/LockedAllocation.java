@@ -395,6 +395,20 @@ public final class LockedAllocation {
         }
     }
 
+    /// Takes all offers back and returns the units to the stock, unless there is an order.
+    public Optional<Refusal> withdraw(String staff) {
+        if (holdings.units(_ -> true) > 0) {
+            return Optional.of(new Refusal.HasOrders());
+        }
+        holdings.shares().forEach(share -> unlist(share.customerId(), staff));
+        if (status != AllocationStatus.RETURNING && status != AllocationStatus.CLOSED) {
+            leftover = Leftover.FOR_SALE;
+            growsTo = null;
+            returnUnits();
+        }
+        return Optional.empty();
+    }
+
     public Optional<Refusal> choose(Leftover next) {
         if (status == AllocationStatus.RETURNING || status == AllocationStatus.CLOSED) {
             return wrongStatus("The rest has left the allocation");

@@ -33,4 +33,7 @@ public sealed interface Refusal {
     record LessThanTaken(int row, int taken) implements Refusal {}
 
     record WishGranted() implements Refusal {}
+
+    /// Also orders that have ended.
+    record HasOrders() implements Refusal {}
 }

@@ -158,6 +158,47 @@ class JdbcSaleEvents implements SaleEvents {
     }
 
     @Override
+    public Optional<SaleEvent> findUndeleted(EventId id) {
+        return jdbc.sql(SELECT + "where id = :id and deleted_at is null")
+                .param("id", id.value())
+                .query(JdbcSaleEvents::event)
+                .optional();
+    }
+
+    @Override
+    public void markDeleted(EventId id, Instant now) {
+        jdbc.sql("update sale_event set deleted_at = :now where id = :id")
+                .param("id", id.value())
+                .param("now", utc(now))
+                .update();
+    }
+
+    @Override
+    public boolean hasCustomers(EventId id) {
+        return jdbc.sql(
+                        """
+                        select exists (select from place where pool_id = :id)
+                               or exists (select from customer_order where event_id = :id)
+                        """)
+                .param("id", id.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public boolean isHeir(EventId id) {
+        return jdbc.sql(
+                        """
+                        select exists (select
+                                       from allocation
+                                       where release_id = :id and status <> 'CLOSED')
+                        """)
+                .param("id", id.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
     public List<SaleEvent> withOpenPools() {
         return jdbc.sql(SELECT + "where status in ('OPEN', 'CLOSING')")
                 .query(JdbcSaleEvents::event)
@@ -168,7 +209,13 @@ class JdbcSaleEvents implements SaleEvents {
     public List<SaleEvent> page(@Nullable UUID after, long offset, int size) {
         return jdbc.sql(
                         SELECT
-                                + "where (:after::uuid is null or id < :after::uuid) order by id desc offset :offset limit :size")
+                                + """
+                                where deleted_at is null
+                                  and (:after::uuid is null or id < :after::uuid)
+                                order by id desc
+                                offset :offset
+                                limit :size
+                                """)
                 .param("after", after)
                 .param("offset", offset)
                 .param("size", size)
@@ -178,7 +225,9 @@ class JdbcSaleEvents implements SaleEvents {
 
     @Override
     public long count() {
-        return jdbc.sql("select count(*) from sale_event").query(Long.class).single();
+        return jdbc.sql("select count(*) from sale_event where deleted_at is null")
+                .query(Long.class)
+                .single();
     }
 
     @Override

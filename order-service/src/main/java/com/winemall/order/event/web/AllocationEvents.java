@@ -7,6 +7,7 @@ import com.winemall.order.event.allocation.Allocation;
 import com.winemall.order.event.allocation.AllocationPlan;
 import com.winemall.order.event.allocation.AllocationRequests;
 import com.winemall.order.event.allocation.Leftover;
+import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.net.URI;
 import java.time.Clock;
@@ -73,6 +74,10 @@ class AllocationEvents {
 
     EventView close(UUID id) {
         return view(allocations.close(id));
+    }
+
+    void delete(UUID id, Caller caller) {
+        allocations.delete(id, caller);
     }
 
     private static AllocationPlan planOf(EventPlan plan) {

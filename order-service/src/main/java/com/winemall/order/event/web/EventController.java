@@ -1,6 +1,7 @@
 package com.winemall.order.event.web;
 
 import com.winemall.contracts.EventId;
+import com.winemall.order.event.DeleteEventHandler;
 import com.winemall.order.event.EventCache;
 import com.winemall.order.event.RunEventHandler;
 import com.winemall.order.event.RunEventHandler.Outcome;
@@ -24,13 +25,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -43,6 +47,7 @@ class EventController {
     private final EventCache cache;
     private final EventViews views;
     private final RunEventHandler running;
+    private final DeleteEventHandler deleting;
     private final Idempotency idempotency;
     private final Clock clock;
     private final AllocationEvents allocations;
@@ -52,6 +57,7 @@ class EventController {
             EventCache cache,
             EventViews views,
             RunEventHandler running,
+            DeleteEventHandler deleting,
             Idempotency idempotency,
             Clock clock,
             AllocationEvents allocations) {
@@ -59,6 +65,7 @@ class EventController {
         this.cache = cache;
         this.views = views;
         this.running = running;
+        this.deleting = deleting;
         this.idempotency = idempotency;
         this.clock = clock;
         this.allocations = allocations;
@@ -122,6 +129,29 @@ class EventController {
                             NewEvent.requireValid(next, clock.instant());
                             return next;
                         }));
+    }
+
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void delete(Caller caller, @PathVariable UUID id) {
+        if (allocations.has(id)) {
+            allocations.delete(id, caller);
+            return;
+        }
+        switch (deleting.handle(new EventId(id))) {
+            case DELETED -> {}
+            case UNKNOWN_EVENT -> throw EventProblem.notFound(id);
+            case HAS_CUSTOMERS ->
+                    throw new ProblemException(
+                            EventProblem.EVENT_HAS_CUSTOMERS, "Close it or call it off instead");
+            case OPEN ->
+                    throw new ProblemException(
+                            EventProblem.EVENT_STILL_OPEN, "Close it, and try again in a moment");
+            case HEIR ->
+                    throw new ProblemException(
+                            EventProblem.EVENT_IS_HEIR,
+                            "Choose another leftover for the allocation first");
+        }
     }
 
     /// Waits a few seconds for product-service's answer.

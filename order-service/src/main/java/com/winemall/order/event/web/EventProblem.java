@@ -13,6 +13,12 @@ public interface EventProblem {
             new Problem("WRONG_STATUS", 409, "The event's status does not allow this");
     Problem EVENT_NOT_OPEN = new Problem("EVENT_NOT_OPEN", 409, "The event is not open");
     Problem EVENT_CLOSED = new Problem("EVENT_CLOSED", 409, "The event has ended");
+    Problem EVENT_HAS_CUSTOMERS =
+            new Problem("EVENT_HAS_CUSTOMERS", 409, "Customers have taken part in the event");
+    Problem EVENT_STILL_OPEN =
+            new Problem("EVENT_STILL_OPEN", 409, "The event may be admitting customers");
+    Problem EVENT_IS_HEIR =
+            new Problem("EVENT_IS_HEIR", 409, "The event is to get the rest of an allocation");
     Problem SOLD_OUT = new Problem("SOLD_OUT", 409, "The event is sold out");
     Problem ALREADY_ENTERED =
             new Problem("ALREADY_ENTERED", 409, "You have entered this event already");
