@@ -22,9 +22,11 @@ export function ConfirmButton({ label, title, keep, class: look = "", action, ch
   const { isBusy, problem, run } = useAction();
   const id = useId();
   const submit = (event: SubmitEvent) => {
+    const form = event.currentTarget as HTMLFormElement;
     const fields = fieldsOf(event);
     void run(async () => {
       await action(fields);
+      form.reset();
       dialog.current?.close();
     });
   };

@@ -12,6 +12,9 @@ export type Loaded<T> = {
 /** The last answers, so that the back button shows its page at once. */
 const answers = new Map<string, unknown>();
 
+/** After a deletion, so that no page begins with what is gone. */
+export const forgetAnswers = () => answers.clear();
+
 const RETRY = { first: 1000, max: 10_000 };
 
 /**

@@ -5,6 +5,7 @@ import { get } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
 import type { Check, Findings, PaymentDifference } from "./api";
+import { AuditRule } from "./AuditRule";
 import { Board, Table } from "./Board";
 import { OrderLink } from "./order/OrdersPage";
 import { Rows, type Column } from "./Rows";
@@ -52,7 +53,7 @@ export function AuditPage() {
       >
         {broken > 0 && <Runbook section="the-audit-does-not-hold" />}
         <Table label={text.alwaysHolds}>
-          <tbody lang="en">
+          <tbody>
             {checks.map(({ name, holds, detail }) => (
               <tr key={name}>
                 <td>
@@ -60,8 +61,12 @@ export function AuditPage() {
                     {holds ? text.holds : text.isBroken}
                   </span>
                 </td>
-                <td>{name}</td>
-                <td class={holds ? "soft" : ""}>{detail}</td>
+                <td>
+                  <AuditRule name={name} />
+                </td>
+                <td class={holds ? "soft" : ""} lang="en">
+                  {detail}
+                </td>
               </tr>
             ))}
           </tbody>

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { Field } from "../common/Field";
 import { Page } from "../common/Page";
+import { Outcome } from "./Outcome";
 import { text } from "./text";
 
 type Props = {
@@ -18,6 +19,7 @@ export const Board = ({ title, aside, children }: Props) => (
         <h1>{title}</h1>
         {aside}
       </header>
+      <Outcome />
       {children}
     </div>
   </Page>

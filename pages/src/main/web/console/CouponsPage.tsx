@@ -58,6 +58,7 @@ export function CouponsPage() {
           title={text.newCampaign}
           button={text.startCampaign}
           done={text.saved}
+          isCumulative
           action={async ({ name, type, value, quantity, minimumSubtotal, validUntil }) => {
             await postOnce(PATH, {
               name,
@@ -72,7 +73,7 @@ export function CouponsPage() {
           <fieldset class="row">
             <legend>{text.discount}</legend>
             <label class="chip">
-              <input type="radio" name="type" value="AMOUNT" checked />
+              <input type="radio" name="type" value="AMOUNT" defaultChecked />
               <span>{text.amountOff}</span>
             </label>
             <label class="chip">

@@ -1,17 +1,18 @@
 import { Change } from "../common/Change";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Field } from "../common/Field";
-import type { Role } from "../common/member";
+
 import { call } from "../common/session";
 import type { Colleague, RoleChange } from "./api";
 import { Rows } from "./Rows";
 import { Section } from "./Section";
 import { Since } from "./Since";
+import { areasOf } from "./staff";
 import { text } from "./text";
 import { Board } from "./Board";
 
 const PATH = "/api/staff";
-const ROLES: Role[] = ["CELLAR", "SUPPORT", "ADMIN"];
+const ROLES = ["CELLAR", "SUPPORT", "ADMIN"] as const;
 
 /** Who works here, as what, and who has changed it. */
 export function StaffPage() {
@@ -60,15 +61,23 @@ export function StaffPage() {
           title={text.invite}
           button={text.giveRole}
           done={text.roleGiven}
+          isCumulative
           action={(body) => call("POST", PATH, { body })}
         >
           <Field name="email" type="email" label={text.address} hint={text.inviteHint} required />
-          <fieldset class="row">
+          <fieldset class="stack roles">
             <legend>{text.role}</legend>
             {ROLES.map((role) => (
-              <label class="chip">
+              <label class="option">
                 <input type="radio" name="role" value={role} required />
-                <span>{text.roles[role]}</span>
+                <span>
+                  <strong>{text.roles[role]}</strong> {text.roleRights[role]}{" "}
+                  {role !== "ADMIN" && (
+                    <span class="soft">
+                      {text.rolePages(areasOf(role).map((area) => text.areas[area]))}
+                    </span>
+                  )}
+                </span>
               </label>
             ))}
           </fieldset>

@@ -26,6 +26,7 @@ import { EventPage } from "./release/EventPage";
 import { EventsPage } from "./release/EventsPage";
 import { may, type Area } from "./staff";
 import { StaffPage } from "./StaffPage";
+import { NewWinePage } from "./stock/NewWinePage";
 import { StockPage } from "./stock/StockPage";
 import { WinePage } from "./stock/WinePage";
 import { text } from "./text";
@@ -49,6 +50,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   allocation: ["allocations", AllocationPage],
   stock: ["stock", StockPage],
   wine: ["stock", WinePage],
+  newWine: ["newWine", NewWinePage],
   coupons: ["coupons", CouponsPage],
   holidays: ["holidays", HolidaysPage],
   mails: ["mails", MailsPage],

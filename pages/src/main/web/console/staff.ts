@@ -13,6 +13,7 @@ const NEEDS = {
   events: [],
   allocations: [],
   stock: ["CELLAR"],
+  newWine: [],
   coupons: [],
   holidays: [],
   mails: ["SUPPORT"],
@@ -24,6 +25,10 @@ const NEEDS = {
 export type Area = keyof typeof NEEDS;
 
 export const AREAS = Object.keys(NEEDS) as Area[];
+
+/** The menu of a role other than ADMIN. */
+export const areasOf = (role: Role) =>
+  AREAS.filter((area) => (NEEDS[area] as Role[]).includes(role));
 
 /** The logged-in member of staff. */
 export const staff = createStore<Member | undefined>(undefined);

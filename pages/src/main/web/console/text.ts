@@ -48,6 +48,7 @@ export const text = {
     events: t("Releases", "선착순 판매"),
     allocations: t("Allocations", "배정"),
     stock: t("Stock", "재고"),
+    newWine: t("Add a wine", "와인 등록"),
     coupons: t("Coupons", "쿠폰"),
     holidays: t("Holidays", "휴무"),
     mails: t("Emails", "메일"),
@@ -92,6 +93,30 @@ export const text = {
     CUSTOMER_OWES_PAYMENTS: t(
       "This customer has too many unpaid orders.",
       "결제하지 않은 주문이 너무 많은 고객입니다.",
+    ),
+    PRODUCT_ORDERED: t(
+      "Customers have ordered this wine, so it stays. Take it off sale instead.",
+      "주문 이력이 있는 와인은 삭제할 수 없습니다. 대신 판매를 중단해 주세요.",
+    ),
+    PRODUCT_IN_EVENT: t(
+      "A release or an allocation has this wine. Delete that first.",
+      "선착순 판매나 배정에 쓰이는 와인입니다. 그것부터 삭제해 주세요.",
+    ),
+    PRODUCT_AT_FACTORY: t(
+      "This wine was ordered from the factory, so it stays. Take it off sale instead.",
+      "공장에 주문한 와인은 삭제할 수 없습니다. 대신 판매를 중단해 주세요.",
+    ),
+    EVENT_HAS_CUSTOMERS: t(
+      "Customers have ordered or waited here, so it stays.",
+      "주문했거나 대기한 고객이 있어 삭제할 수 없습니다.",
+    ),
+    EVENT_STILL_OPEN: t(
+      "Customers may be entering. Close the release, and try again in a moment.",
+      "고객이 참여하고 있을 수 있습니다. 판매를 마감하고 잠시 뒤 다시 시도해 주세요.",
+    ),
+    EVENT_IS_HEIR: t(
+      "An allocation passes its rest on to this release. Change that first.",
+      "배정에서 남는 수량을 받기로 한 판매입니다. 배정의 처리 방법부터 바꿔 주세요.",
     ),
     UNREADABLE_PHOTO: t(
       "The shop cannot read this file. Choose a photo in JPEG, PNG or WebP.",
@@ -802,6 +827,19 @@ export const text = {
   saved: t("Saved.", "저장했습니다."),
   newWine: t("New wine", "새 와인"),
   addWine: t("Add wine", "와인 추가하기"),
+  addWineDetail: t(
+    "It is on sale at once. A photo comes next.",
+    "바로 판매가 시작됩니다. 사진은 다음 화면에서 올립니다.",
+  ),
+  wineAdded: (wine: string) => t(`“${wine}” is in the shop.`, `“${wine}” 등록을 마쳤습니다.`),
+  manyWines: t("Many at once, from a file", "파일로 한꺼번에 등록하기"),
+  asCustomersWillSee: t("As the shop will show it", "매장에 보일 모습"),
+  wineNameHint: t("As on the label, without the year", "라벨에 적힌 대로, 빈티지는 빼고"),
+  optional: t("Optional", "선택 사항"),
+  moreWineFields: t(
+    "More: size, description, numbers, reordering",
+    "더 보기: 용량, 설명, 상품 코드, 재주문",
+  ),
   name: t("Name", "이름"),
   producer: t("Producer", "생산자"),
   region: t("Region", "지역"),
@@ -811,8 +849,8 @@ export const text = {
     "Choose from the list; a comma before the next. Other names are not translated",
     "목록에서 선택하고 여러 개는 쉼표로 구분합니다. 목록에 없는 이름은 번역되지 않습니다",
   ),
-  years: t("Years", "연도"),
-  oneYear: t("One year", "한 해"),
+
+  nonVintage: t("Non-vintage: a blend of several years", "논빈티지: 여러 해를 섞은 와인"),
   bottleMl: t("Bottle, in ml", "병 용량, ml"),
   packSize: t("Bottles sold together", "묶음 병 수"),
   packHint: t("Price and stock are those of the whole pack", "가격과 재고는 묶음 단위입니다"),
@@ -846,6 +884,25 @@ export const text = {
   reorderPoint: t("Reorder at", "재주문 기준"),
   reorderQuantity: t("Bottles to reorder", "재주문 병 수"),
   description: t("Description", "설명"),
+
+  // Mistakes
+  undo: {
+    delete: t("Delete", "삭제"),
+    title: (name: string) => t(`Delete “${name}”?`, `“${name}” 항목을 삭제할까요?`),
+    done: (name: string) => t(`“${name}” was deleted.`, `“${name}” 항목을 삭제했습니다.`),
+    wine: t(
+      "For a wine that was entered by mistake and never ordered. Its stock, ledger and photo go with it. You cannot undo this.",
+      "잘못 등록했고 주문된 적이 없는 와인만 삭제할 수 있습니다. 재고, 장부, 사진도 함께 지워지며 되돌릴 수 없습니다.",
+    ),
+    release: t(
+      "For a release that was planned by mistake and has no customers. Its bottles go back to the stock, and on sale if the wine is. You cannot undo this.",
+      "잘못 만들었고 참여한 고객이 없는 판매만 삭제할 수 있습니다. 확보한 와인은 재고로 돌아가며, 판매 중인 와인이면 일반 판매됩니다. 되돌릴 수 없습니다.",
+    ),
+    allocation: t(
+      "For an allocation that was made by mistake and has no orders. Customers with an open offer are told that it is withdrawn. Its bottles go back to the stock, and on sale if the wine is. You cannot undo this.",
+      "잘못 만들었고 주문이 없는 배정만 삭제할 수 있습니다. 안내 메일을 받고 결정 중인 고객에게는 철회 메일이 나갑니다. 확보한 와인은 재고로 돌아가며, 판매 중인 와인이면 일반 판매됩니다. 되돌릴 수 없습니다.",
+    ),
+  },
 
   // Releases
   noEvents: t("No release is planned.", "예정된 판매가 없습니다."),
@@ -1209,6 +1266,21 @@ export const text = {
     SUPPORT: t("Support", "고객 지원"),
     ADMIN: t("Administrator", "관리자"),
   } satisfies Record<Role, string>,
+  roleRights: {
+    CELLAR: t(
+      "Packs, ships and hands over orders, takes returns back, receives and corrects stock. Sees customers' names and addresses. Cannot change prices, and refunds only returns.",
+      "주문을 포장·발송·전달하고, 반품을 받고, 재고를 입고·정정합니다. 고객의 이름과 주소를 볼 수 있습니다. 가격은 바꿀 수 없고, 환불은 반품에 한합니다.",
+    ),
+    SUPPORT: t(
+      "Answers customers: sees their orders, payments and emails, cancels and refunds orders, downloads the accounts. Cannot ship, or change wines and prices.",
+      "고객 문의를 처리합니다. 주문·결제·메일을 보고, 주문을 취소·환불하고, 정산 자료를 내려받습니다. 발송하거나 와인과 가격을 바꿀 수는 없습니다.",
+    ),
+    ADMIN: t(
+      "May do everything: also wines and prices, releases, allocations, coupons and stuck orders. Gives and takes roles, yours too.",
+      "모든 일을 할 수 있습니다. 와인과 가격, 선착순 판매, 배정, 쿠폰, 멈춘 주문도 다룹니다. 다른 관리자를 포함해 권한을 주고 거둘 수 있습니다.",
+    ),
+  } satisfies Record<Exclude<Role, "CUSTOMER">, string>,
+  rolePages: (pages: string[]) => t(`Pages: ${pages.join(", ")}.`, `화면: ${pages.join(", ")}.`),
   invited: t("invited", "초대함"),
   invite: t("Invite, or change a role", "초대하거나 권한 바꾸기"),
   inviteHint: t(

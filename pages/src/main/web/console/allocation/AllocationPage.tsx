@@ -12,8 +12,10 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import type { Allocation, ListedShare, LoggedAction } from "../api";
 import { Board, Table } from "../Board";
+import { DeleteButton } from "../DeleteButton";
 import { download } from "../download";
 import { OrderLink, shortId } from "../order/OrdersPage";
+import paths from "../paths.json";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -187,6 +189,12 @@ function Actions({ allocation, reload }: Props) {
           <p>{words.closeDetail}</p>
         </ConfirmButton>
       )}
+      <DeleteButton
+        name={allocation.name}
+        path={`/api/events/${allocation.id}`}
+        detail={text.undo.allocation}
+        list={paths.allocations}
+      />
     </div>
   );
 }

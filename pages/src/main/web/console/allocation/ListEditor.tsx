@@ -12,6 +12,9 @@ import { textOf } from "../stock/WineFile";
 import { text } from "../text";
 
 const TYPING_PAUSE = 400;
+const CSV = { "Content-Type": "text/csv" };
+
+const cellOf = (it: string) => (it.includes('"') ? `"${it.replaceAll('"', '""')}"` : it);
 
 type Props = { allocation: Allocation; shares: ListedShare[]; saved: () => Promise<unknown> };
 
@@ -99,7 +102,7 @@ function useChecked(path: string, list: string) {
       try {
         const { rows } = await call<{ rows: CheckedRow[] }>("POST", `${path}/preview`, {
           body: list,
-          headers: { "Content-Type": "text/csv" },
+          headers: CSV,
         });
         return { rows };
       } catch (error) {
@@ -131,8 +134,9 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
   const dropped = shares.filter((it) => it.email && !listed.has(it.customerId)).length;
   const isOpen = allocation.status === "OPEN";
   const save = async () => {
-    const body = good.map(({ email, quantity }) => ({ email, quantity }));
-    await call("PUT", `/api/events/${allocation.id}/allocations`, { body });
+    // As JSON, a list that passed the preview can be too large for a request.
+    const body = good.map(({ email, quantity }) => `${cellOf(email)}\t${quantity}`).join("\n");
+    await call("PUT", `/api/events/${allocation.id}/allocations`, { body, headers: CSV });
     await saved();
   };
 

@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import type { FulfilmentTypes, Order, OrderStatus, Shipment, Store } from "../../common/api";
 import { Change } from "../../common/Change";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
@@ -18,9 +19,13 @@ const PAID: OrderStatus[] = ["PREPARING", "READY", "COLLECTED", "SHIPPING", "DEL
 
 /** Actions for an order after the saga's decision. */
 export function OrderActions({ order, reload }: { order: Order; reload: () => Promise<void> }) {
+  // Most forms are gone once they were sent, so they cannot say it themselves.
+  const [isSaved, setSaved] = useState(false);
   const post = (action: string) => async (body: unknown) => {
+    setSaved(false);
     await call("POST", `/api/orders/${order.id}/${action}`, { body });
     await reload();
+    setSaved(true);
   };
   const ship = ({ more, ...first }: Record<string, string>) =>
     post("shipment")({
@@ -45,6 +50,7 @@ export function OrderActions({ order, reload }: { order: Order; reload: () => Pr
           {text.checkBottles}
         </a>
       )}
+      <p role="status">{isSaved && text.saved}</p>
       {mayGiveOut && order.status === "PREPARING" && !isSent && (
         <Change title={text.makeReady} button={text.readyNow} action={post("readiness")}>
           <StoreChoice of={order} />

@@ -176,7 +176,7 @@ export function RefundForm({ order, reload }: { order: Order; reload: () => Prom
         />
       )}
       <label class="check">
-        <input type="checkbox" name="restock" checked />
+        <input key={made} type="checkbox" name="restock" defaultChecked />
         <span>{text.restock}</span>
       </label>
       <Reason key={`reason ${made}`} />

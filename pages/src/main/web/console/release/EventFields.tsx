@@ -172,6 +172,12 @@ export function WineChoice({ chosen }: { chosen: string | undefined }) {
         label={text.findWine}
         placeholder={messages.shelf.searchHint}
         onChange={({ currentTarget }) => setWords(currentTarget.value)}
+        onKeyDown={(event) => {
+          // Otherwise Enter sends the form, with the wine that happens to be first.
+          if (event.key !== "Enter") return;
+          event.preventDefault();
+          setWords(event.currentTarget.value);
+        }}
       />
       <div class="field">
         <label for="productId">{text.wine}</label>

@@ -10,6 +10,8 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import type { PoolAudit } from "../api";
 import { Chart } from "../Chart";
+import { DeleteButton } from "../DeleteButton";
+import paths from "../paths.json";
 import { Runbook } from "../Runbook";
 import { Section } from "../Section";
 import { Amount } from "../stock/WineFields";
@@ -242,6 +244,14 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
         </ConfirmButton>
       )}
       {!event.calledOff && <CallOffButton of={event.id} reload={reload} />}
+      {(event.status === "SCHEDULED" || event.status === "CLOSED") && (
+        <DeleteButton
+          name={event.name}
+          path={`/api/events/${event.id}`}
+          detail={text.undo.release}
+          list={paths.events}
+        />
+      )}
     </div>
   );
 }

@@ -1,19 +1,16 @@
 import type { Wine, WineType } from "../../common/api";
 import { number, money } from "../../common/format";
 import { titleOf } from "../../common/pictures";
-import { go, useQuery } from "../../common/router";
+import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
-import { postOnce } from "../../common/postOnce";
-import { Change } from "../../common/Change";
 import { messages } from "../../messages";
 import type { Replenishment } from "../api";
 import { Board } from "../Board";
+import paths from "../paths.json";
 import { Rows } from "../Rows";
-import { Section } from "../Section";
 import { Since } from "../Since";
 import { has } from "../staff";
 import { text } from "../text";
-import { changesOf, WineFields } from "./WineFields";
 import { WineFile } from "./WineFile";
 
 export function StockPage() {
@@ -24,7 +21,16 @@ export function StockPage() {
     if (value) search.set(name, value);
   }
   return (
-    <Board title={text.areas.stock}>
+    <Board
+      title={text.areas.stock}
+      aside={
+        has() && (
+          <a class="button primary push" href={paths.newWine}>
+            {text.areas.newWine}
+          </a>
+        )
+      }
+    >
       <SearchForm label={text.find} hint={messages.shelf.searchHint}>
         <Select
           name="type"
@@ -62,22 +68,7 @@ export function StockPage() {
         isPaged
       />
       {has() && <WineFile />}
-      {has() && (
-        <Section title={text.whatYouCanDo} span={6}>
-          <Change
-            title={text.newWine}
-            button={text.addWine}
-            action={async (fields) => {
-              const body = { ...changesOf(fields), initialStock: Number(fields["initialStock"]) };
-              const { id } = await postOnce<Wine>("/api/products", body);
-              go(`/console/stock/${id}`);
-            }}
-          >
-            <WineFields isNew />
-          </Change>
-        </Section>
-      )}
-      <Replenishments span={6} />
+      <Replenishments span={12} />
     </Board>
   );
 }

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { Wine } from "../../common/api";
+import type { Api, Wine } from "../../common/api";
 import { Change } from "../../common/Change";
 import { Field } from "../../common/Field";
 import { number } from "../../common/format";
@@ -9,7 +9,10 @@ import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import type { Movement, Stock } from "../api";
+import { DeleteButton } from "../DeleteButton";
 import { OrderLink } from "../order/OrdersPage";
+import { Outcome } from "../Outcome";
+import paths from "../paths.json";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { Since } from "../Since";
@@ -23,6 +26,7 @@ export function WinePage({ id }: { id: string }) {
   const path = `/api/products/${id}`;
   const wine = useLoaded<Wine>(path);
   const stock = useLoaded<Stock>(`${path}/stock`, () => 5_000);
+  const terms = useLoaded<Api["Terms"]>("/api/products/terms").data;
   const [openOrders, setOpenOrders] = useState<string[]>([]);
   if (wine.problem) {
     return (
@@ -43,7 +47,11 @@ export function WinePage({ id }: { id: string }) {
           <a class="push" href={`/products/${id}`}>
             {text.asCustomersSee}
           </a>
+          {has() && (
+            <DeleteButton name={title} path={path} detail={text.undo.wine} list={paths.stock} />
+          )}
         </header>
+        <Outcome />
         {stock.data && <StockBar stock={stock.data} />}
         <Rows<Movement>
           title={text.ledger}
@@ -134,7 +142,7 @@ export function WinePage({ id }: { id: string }) {
                   await wine.reload();
                 }}
               >
-                <WineFields wine={wine.data} />
+                <WineFields wine={wine.data} terms={terms} />
               </Change>
             </>
           )}

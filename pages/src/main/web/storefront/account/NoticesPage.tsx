@@ -25,7 +25,7 @@ export function NoticesPage() {
 }
 
 function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
-  const { data: wine } = useLoaded<Wine>(`/api/products/${id}`);
+  const { data: wine, problem: isGone } = useLoaded<Wine>(`/api/products/${id}`);
   const { isBusy, problem, run } = useAction();
   const end = () =>
     run(async () => {
@@ -38,6 +38,7 @@ function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
       <div>
         <a class="name" href={`/products/${id}`}>
           {wine && titleOf(wine)}
+          {isGone && messages.shelf.offSale}
         </a>
         <Failure of={problem} />
       </div>

@@ -8,7 +8,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { useLaterPages } from "../LaterPage";
 import { Unloaded } from "../Unloaded";
 import { Filters, searchOf } from "./Filters";
-import { ProductCard } from "./ProductCard";
+import { ProductCard } from "../../common/ProductCard";
 import { ReleaseBanner } from "./ReleaseBanner";
 
 type Found = Api["FoundProducts"];

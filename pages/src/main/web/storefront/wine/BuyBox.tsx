@@ -4,7 +4,7 @@ import type { Wine } from "../../common/api";
 import { addToBasket } from "../basket/basket";
 import { Checkout } from "../Checkout";
 import { logInFirst } from "../../common/member";
-import { Price } from "../Price";
+import { Price } from "../../common/Price";
 import { Quantity } from "../Quantity";
 
 /** The buttons to order an available wine, or to add it to the basket. */

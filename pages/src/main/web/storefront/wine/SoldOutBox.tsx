@@ -8,7 +8,7 @@ import { placeOrder } from "../Checkout";
 import { Failure } from "../../common/Failure";
 import { logInFirst, member } from "../../common/member";
 import { useAction } from "../../common/useAction";
-import { Price } from "../Price";
+import { Price } from "../../common/Price";
 import { useCouponChoice } from "../useCouponChoice";
 
 /** For a sold-out wine: join the queue, or get a restock notice. */

@@ -12,6 +12,8 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -74,6 +76,37 @@ class AllocationPagesIT {
                                 Map.of("email", "kim@example.com", "quantity", 4),
                                 Map.of("email", "lee@example.com", "quantity", 2)));
         assertThat(shop.refused).isEmpty();
+    }
+
+    @Test
+    void the_longest_list_is_saved(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + CONSOLE);
+        var list =
+                IntStream.range(0, 5_000)
+                        .mapToObj("a.customer.with.number.%d@example.com,0"::formatted)
+                        .collect(Collectors.joining("\n"));
+
+        page.locator("[type=file]")
+                .setInputFiles(new FilePayload("list.csv", "text/csv", list.getBytes(UTF_8)));
+        page.locator(".list-editor .primary").click();
+
+        assertThat(page.locator(".shares tbody tr")).hasCount(5_000);
+    }
+
+    @Test
+    void an_allocation_that_was_made_by_mistake_is_deleted(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + CONSOLE);
+
+        button(page, "Delete").click();
+        assertThat(page.getByText("are told that it is withdrawn")).isVisible();
+        page.locator("dialog[open] .danger").click();
+
+        assertThat(page.locator("main .notice")).hasText("“Spring” was deleted.");
+        assertThat(shop.allocations.received).containsExactly("deleted");
     }
 
     @Test

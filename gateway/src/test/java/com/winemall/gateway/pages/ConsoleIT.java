@@ -57,6 +57,7 @@ class ConsoleIT {
                     "/console/events/closed",
                     "/console/stock",
                     "/console/stock/" + FakeShop.ALMAVIVA,
+                    "/console/new-wine",
                     "/console/coupons",
                     "/console/holidays",
                     "/console/mails",
@@ -168,6 +169,132 @@ class ConsoleIT {
                 .containsExactly(
                         "/api/sagas/%s/cancel {reason=coupon-service is down}"
                                 .formatted(FakeShop.UNPAID));
+    }
+
+    @Test
+    void the_tab_key_reaches_every_control_of_every_page(Page page) {
+        logIn(page, address);
+        Map<String, List<?>> unreached = new HashMap<>();
+
+        for (var path : PAGES) {
+            page.navigate(address + path);
+            assertThat(page.locator("h1")).isVisible();
+            page.waitForLoadState(LoadState.NETWORKIDLE);
+            unreached.put(path, new Keys(page).unreached());
+        }
+
+        unreached.values().removeIf(List::isEmpty);
+        assertThat(unreached).isEmpty();
+    }
+
+    @Test
+    void a_days_work_is_done_with_the_keyboard_alone(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console");
+        var keys = new Keys(page);
+
+        keys.enter(menu(page, "Add a wine"));
+        keys.type(field(page, "Name"), "Kabinett");
+        keys.type(field(page, "Producer"), "Weingut Test");
+        keys.type(field(page, "Type"), "White");
+        keys.press(page.getByLabel("Non-vintage"), "Space");
+        keys.type(field(page, "Country"), "Chile");
+        keys.type(field(page, "Region"), "Maipo");
+        keys.type(field(page, "Grapes"), "Riesling");
+        keys.type(page.getByLabel("Alcohol"), "9");
+        keys.type(page.getByLabel("Price"), "40000");
+        keys.type(field(page, "Bottles on hand"), "12");
+        keys.send();
+        assertThat(page.locator("main .notice")).containsText("is in the shop");
+        assertThat(shop.catalogue.received.getFirst())
+                .containsEntry("type", "WHITE")
+                .containsEntry("nonVintage", true);
+        keys.enter(button(page, "Delete"));
+        keys.enter(dialog(page).locator("button.danger"));
+        assertThat(page.locator("main .notice")).containsText("was deleted");
+
+        keys.enter(link(page, "Almaviva 2020"));
+        keys.enter(page.getByText("Receive bottles"));
+        keys.type(unfolded(page).getByLabel("Bottles"), "60");
+        keys.type(unfolded(page).getByLabel("Reference"), "delivery note 7");
+        keys.send();
+        assertThat(page.getByText("The bottles are in stock.")).isVisible();
+
+        keys.enter(menu(page, "Packing"));
+        keys.enter(page.locator("main a[href='/console/orders/PREPARING']"));
+        keys.enter(page.getByText("Refund", exactly()));
+        keys.press(page.getByLabel("Bottles of Almaviva"), "ArrowUp");
+        keys.type(unfolded(page).getByLabel("Reason"), "broken");
+        keys.send();
+        assertThat(page.getByText("225,000 won: under way")).isVisible();
+
+        keys.enter(menu(page, "Packing"));
+        keys.type(page.getByLabel("Tracking number"), "6811");
+        keys.type(page.getByLabel("Carrier"), "CJ");
+        keys.enter(button(page, "Ship 1 order"));
+        assertThat(page.getByText("CJ 6811")).isVisible();
+
+        keys.enter(menu(page, "Pick-up"));
+        keys.type(page.getByLabel("The customer's code"), "012345");
+        keys.send();
+        keys.press(page.getByLabel("An identity document"), "Space");
+        keys.enter(button(page, "Mark as picked up"));
+        assertThat(page.getByText("Handed over.")).isVisible();
+
+        keys.enter(menu(page, "Returns"));
+        keys.enter(button(page, "We have it"));
+        keys.press(page.getByLabel("Sell it again"), "Space");
+        keys.enter(dialog(page).locator("button.danger"));
+        assertThat(page.getByText("refunded", exactly())).isVisible();
+
+        keys.enter(menu(page, "Staff"));
+        keys.enter(page.getByText("Invite, or change a role"));
+        keys.type(unfolded(page).getByLabel("Email address"), "jiwoo@example.com");
+        keys.press(page.getByRole(AriaRole.RADIO).first(), "ArrowDown");
+        keys.enter(button(page, "Give role"));
+        assertThat(page.getByText("Done.")).isVisible();
+
+        assertThat(String.join("\n", shop.console.actions))
+                .containsSubsequence(
+                        "quantity=60", "amount=225000", "restock=true", "role=SUPPORT");
+    }
+
+    @Test
+    void enter_in_the_search_for_a_wine_does_not_plan_the_release(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/events");
+        page.getByText("Plan a release").click();
+        Map.of(
+                        "Name",
+                        "Noon",
+                        "Bottles",
+                        "6",
+                        "Opens",
+                        "2099-12-04T14:00",
+                        "Closes",
+                        "2099-12-04T20:00")
+                .forEach((label, value) -> field(page, label).fill(value));
+        assertThat(page.locator("#productId option").nth(1)).isAttached();
+
+        page.getByLabel("Find a wine").fill("Viña Almaviva");
+        page.keyboard().press("Enter");
+
+        assertThat(page.locator("#productId option")).hasCount(1);
+        assertThat(shop.console.actions).isEmpty();
+    }
+
+    private static Locator menu(Page page, String name) {
+        return page.locator("header nav")
+                .getByText(name, new Locator.GetByTextOptions().setExact(true));
+    }
+
+    private static Locator field(Page page, String label) {
+        return page.locator("main form")
+                .getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
+    }
+
+    private static Locator unfolded(Page page) {
+        return page.locator("details[open] form");
     }
 
     @Test

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
@@ -25,8 +24,6 @@ final class FakeAllocations {
 
     private static final String EVENT = "/api/events/" + ID;
     private static final String ENDS_AT = "2099-12-04T09:00:00Z";
-    private static final ParameterizedTypeReference<List<Map<String, Object>>> ROWS =
-            new ParameterizedTypeReference<>() {};
 
     /// The bodies of the requests that change something.
     final List<Object> received = new CopyOnWriteArrayList<>();
@@ -91,6 +88,7 @@ final class FakeAllocations {
                                         201,
                                         Map.of("outcome", "ADMITTED", "orderId", FakeShop.UNPAID)))
                 .DELETE(EVENT + "/entries/me", _ -> decline())
+                .DELETE(EVENT, _ -> delete())
                 .GET("/api/allocations", _ -> json(pageOf(List.of(allocation()), 0, 25)))
                 .GET("/api/allocations/" + ID, _ -> json(allocation()))
                 .GET(EVENT + "/allocations", _ -> json(list))
@@ -153,6 +151,11 @@ final class FakeAllocations {
                 .then(ServerResponse.status(status).bodyValue(answer));
     }
 
+    private Mono<ServerResponse> delete() {
+        received.add("deleted");
+        return ServerResponse.noContent().build();
+    }
+
     private Mono<ServerResponse> decline() {
         own.getFirst().put("declined", true);
         return ServerResponse.noContent().build();
@@ -200,12 +203,18 @@ final class FakeAllocations {
     }
 
     private Mono<ServerResponse> replace(ServerRequest request) {
-        return request.bodyToMono(ROWS)
+        return request.bodyToMono(String.class)
+                .map(file -> file.lines().map(FakeAllocations::row).toList())
                 .flatMap(rows -> {
                     received.add(rows);
                     list = rows.stream().map(FakeAllocations::listed).toList();
                     return json(allocation());
                 });
+    }
+
+    private static Map<String, Object> row(String line) {
+        var cells = line.split("\t", -1);
+        return Map.of("email", cells[0], "quantity", Integer.valueOf(cells[1]));
     }
 
     private static Map<String, Object> listed(Map<String, Object> row) {

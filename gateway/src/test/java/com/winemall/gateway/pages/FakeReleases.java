@@ -108,6 +108,7 @@ final class FakeReleases {
                         _ -> json(new JWKSet(KEY.toPublicJWK()).toString()))
                 .GET("/api/events", _ -> json(pageOf(List.copyOf(events.values()), 0, 20)))
                 .GET("/api/events/{id}", this::look)
+                .DELETE("/api/events/{id}", request -> delete(request.pathVariable("id")))
                 .GET("/api/events/{id}/entries/me", this::mine)
                 .DELETE("/api/events/{id}/entries/me", this::leave)
                 .POST("/api/events/{id}/entries", this::enter)
@@ -117,6 +118,14 @@ final class FakeReleases {
                 .GET("/api/events/{id}/statistics", _ -> json(statistics()))
                 .GET("/api/events/{id}/admissions", FakeReleases::admissions)
                 .build();
+    }
+
+    private Mono<ServerResponse> delete(String id) {
+        if (!events.get(id).get("status").equals("SCHEDULED")) {
+            return problem(HttpStatus.CONFLICT, "EVENT_HAS_CUSTOMERS");
+        }
+        events.remove(id);
+        return ServerResponse.noContent().build();
     }
 
     private Mono<ServerResponse> look(ServerRequest request) {

@@ -113,6 +113,7 @@ final class FakeShop {
     final FakeConsole console = new FakeConsole();
     final FakeOffice office = new FakeOffice();
     final FakePhotos photos = new FakePhotos(wines);
+    final FakeCatalogue catalogue = new FakeCatalogue(wines);
     final Map<String, Map<String, Object>> orders = new ConcurrentHashMap<>();
     final Map<String, List<Map<String, Object>>> timelines = new ConcurrentHashMap<>();
     final List<Map<String, Object>> coupons = new CopyOnWriteArrayList<>();
@@ -181,6 +182,7 @@ final class FakeShop {
         window = Map.of("provider", "PORTONE", "storeId", "store-1", "paymentId", "order1");
         refused.clear();
         allocations.open();
+        catalogue.open();
         login = Duration.ofMinutes(15);
         paymentWindow = Duration.ofMinutes(5);
         Stream.of(refreshes, answersLost, releases.waitingRoom, releases.requests, releases.looks)
@@ -303,6 +305,7 @@ final class FakeShop {
                 .GET("/api/users/me/identification", _ -> json(Map.of("parameters", agency)))
                 .POST("/api/users/me/identification", this::identify)
                 .POST("/api/users", _ -> ServerResponse.status(CREATED).bodyValue(member()))
+                .add(catalogue.routes())
                 .GET("/api/products", this::search)
                 .GET("/api/products/countries", _ -> json(List.of(CHILE)))
                 .GET("/api/products/terms", _ -> json(TERMS))

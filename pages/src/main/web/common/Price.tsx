@@ -1,6 +1,6 @@
 import { messages } from "../messages";
-import type { Wine } from "../common/api";
-import { money } from "../common/format";
+import type { Wine } from "./api";
+import { money } from "./format";
 
 /** What a wine costs, and what it cost before the price was cut. */
 export function Price({ of: { price, priceBefore: before } }: { of: Wine }) {

@@ -1,9 +1,9 @@
-import { messages } from "../../messages";
-import type { SaleEvent, Wine } from "../../common/api";
-import { number, time, weekday } from "../../common/format";
-import { Bottle, titleOf } from "../../common/pictures";
-import { termsOf } from "../../common/wineTexts";
-import { Price } from "../Price";
+import { messages } from "../messages";
+import type { SaleEvent, Wine } from "./api";
+import { number, time, weekday } from "./format";
+import { Bottle, titleOf } from "./pictures";
+import { termsOf } from "./wineTexts";
+import { Price } from "./Price";
 
 /** With this number of bottles or fewer, the number is shown. */
 const FEW = 12;
