@@ -1046,8 +1046,8 @@ export const text = {
     none: t("No allocations yet.", "배정이 없습니다."),
     plan: t("Plan an allocation", "배정 만들기"),
     planDetail: t(
-      "You give each customer a number of bottles and some days to decide. The list of customers comes next; nothing is sent before.",
-      "고객마다 수량과 결정 기간을 정해 드립니다. 고객 명단은 다음 화면에서 입력하며, 그 전에는 메일이 나가지 않습니다.",
+      "You give each customer a number of bottles and some days to decide. Customers can wish for more, and get it from what others do not take. The list of customers comes next; nothing is sent before.",
+      "고객마다 수량과 결정 기간을 정해 드립니다. 고객은 추가 수량을 희망할 수 있고, 다른 고객이 구매하지 않은 수량에서 배정받습니다. 고객 명단은 다음 화면에서 입력하며, 그 전에는 메일이 나가지 않습니다.",
     ),
     until: t("Customers decide until", "결정 기한"),
     start: t("Send the offers at", "안내 메일 발송 시각"),
@@ -1198,10 +1198,7 @@ export const text = {
         `저장된 명단에서 ${number(count)}명이 빠집니다. 주문은 유지됩니다.`,
       ),
     sentAt: (day: string, time: string) =>
-      t(
-        `The offers are sent on ${day} at ${time}, if the bottles are there.`,
-        `수량이 확보되어 있으면 ${day} ${time}에 메일을 보냅니다.`,
-      ),
+      t(`The offers are sent on ${day} at ${time}.`, `${day} ${time}에 안내 메일을 보냅니다.`),
     giveDetail: (free: number) =>
       t(
         `Free bottles: ${number(free)}. The customer gets an order, and an email with the time to pay.`,

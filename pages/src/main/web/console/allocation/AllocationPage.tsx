@@ -4,7 +4,7 @@ import { Change } from "../../common/Change";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
-import { day, instantOf, minuteOf, money, number, time } from "../../common/format";
+import { day, instantOf, longDay, minuteOf, money, number, time } from "../../common/format";
 import { titleOf } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
@@ -128,13 +128,17 @@ export function AllocationPage({ id }: { id: string }) {
 }
 
 function Summary({ allocation }: { allocation: Allocation }) {
-  const { productId, quantity, price, status, available, endsAt, leftover, totals } = allocation;
+  const { productId, quantity, price, status, available, startsAt, endsAt, leftover, totals } =
+    allocation;
   const { data: wine } = useLoaded<Wine>(`/api/products/${productId}`);
   const words = text.allocation;
   return (
     <Section title={text.bottles} span={8}>
       <div class="stack">
         {available !== undefined && <p class="notice danger">{words.short(quantity, available)}</p>}
+        {status === "SCHEDULED" && !!totals?.customers && (
+          <p class="notice">{words.sentAt(longDay(startsAt), time(startsAt))}</p>
+        )}
         {status === "KEPT" && <p class="notice">{words.kept}</p>}
         <dl class="stats">
           <div>
@@ -155,7 +159,7 @@ function Summary({ allocation }: { allocation: Allocation }) {
               {money(price ?? wine.price)}.{" "}
             </>
           )}
-          {words.until}: {day(endsAt)} {time(endsAt)}. {words.wishOrder} {words.leftover}:{" "}
+          {words.until}: {longDay(endsAt)} {time(endsAt)}. {words.wishOrder} {words.leftover}:{" "}
           {words.destinations[leftover.to]}.
         </p>
       </div>
