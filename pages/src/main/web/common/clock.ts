@@ -8,10 +8,10 @@ export function now(): number {
   return Date.now() + (Number.isFinite(offsetMin) ? (offsetMin + offsetMax) / 2 : 0);
 }
 
-/** @param serverTime time in the answer, rounded down to `precision` milliseconds */
-export function observe(serverTime: number, precision: number, sent: number, received: number) {
+/** @param serverTime of a moment between `sent` and `received`, in milliseconds */
+export function observe(serverTime: number, sent: number, received: number) {
   const min = serverTime - received;
-  const max = serverTime + precision - sent;
+  const max = serverTime + 1 - sent;
   if (min > offsetMax || max < offsetMin) {
     // One of the two clocks has changed.
     [offsetMin, offsetMax] = [min, max];

@@ -58,8 +58,8 @@ async function send(method: string, path: string, init?: RequestInit): Promise<R
   const sent = Date.now();
   try {
     const response = await fetch(path, { ...init, method, signal: AbortSignal.timeout(40_000) });
-    const date = Date.parse(response.headers.get("Date") ?? "");
-    if (date) observe(date, 1000, sent, Date.now());
+    const time = Number(response.headers.get("X-Server-Time"));
+    if (time) observe(time, sent, Date.now());
     return response;
   } catch {
     away.set(true);

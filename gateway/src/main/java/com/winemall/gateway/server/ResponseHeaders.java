@@ -1,6 +1,7 @@
 package com.winemall.gateway.server;
 
 import com.winemall.gateway.tracing.RequestTrace;
+import java.time.Clock;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -9,10 +10,17 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/// Adds security headers and the trace id, under which a request is found in the logs.
+/// Adds security headers, the trace id, under which a request is found in the logs, and the time
+/// for the pages' countdowns: `Date` has only seconds.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 2)
 class ResponseHeaders implements WebFilter {
+
+    private final Clock clock;
+
+    ResponseHeaders(Clock clock) {
+        this.clock = clock;
+    }
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
@@ -24,6 +32,7 @@ class ResponseHeaders implements WebFilter {
             headers.set("Strict-Transport-Security", "max-age=31536000");
         }
         headers.set("X-Request-Id", RequestTrace.of(exchange).id());
+        headers.set("X-Server-Time", Long.toString(clock.millis()));
         return chain.filter(exchange);
     }
 }

@@ -16,9 +16,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -49,7 +46,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
-import reactor.netty.http.server.HttpServerResponse;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -159,17 +155,8 @@ final class FakeShop {
                                 routes.ws(
                                                 "/api/orders/live",
                                                 (_, out) -> out.sendString(changes.asFlux()))
-                                        .route(
-                                                _ -> true,
-                                                (request, response) ->
-                                                        api.apply(request, dated(response))))
+                                        .route(_ -> true, api))
                         .bindNow();
-    }
-
-    /// The pages read the server's time from this header.
-    private static HttpServerResponse dated(HttpServerResponse response) {
-        var now = ZonedDateTime.now(ZoneOffset.UTC);
-        return response.header("Date", DateTimeFormatter.RFC_1123_DATE_TIME.format(now));
     }
 
     /// Resets the shop to its initial data.
