@@ -12,6 +12,7 @@ void main(String[] arguments) throws Exception {
     var previous = sha256(event);
     long number = 0;
     var arrived = Instant.MIN;
+    var person = "";
     for (int i = 0; i < lines.size(); i++) {
         var line = lines.get(i);
         require(previous.equals(field(line, "previous")), "line " + (i + 1) + " does not follow");
@@ -20,6 +21,10 @@ void main(String[] arguments) throws Exception {
             var next = Instant.parse(field(line, "arrivedAt"));
             require(number < number(line), "line " + (i + 1) + " has no higher number");
             require(!next.isBefore(arrived), "line " + (i + 1) + " came before the one above it");
+            require(
+                    next.isAfter(arrived) || person.compareTo(field(line, "person")) < 0,
+                    "line " + (i + 1) + " came with the one above it, and has a lower hash");
+            person = field(line, "person");
             number = number(line);
             arrived = next;
         }

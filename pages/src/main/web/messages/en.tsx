@@ -716,7 +716,7 @@ export const en = {
     parts: [
       [
         "One click, one place",
-        "When a release opens, the button on its page switches on by itself. Your place is decided by when your click reaches us. Clicking again, or opening several pages, changes nothing.",
+        "When a release opens, the button on its page switches on by itself. Your place is decided by when your click reaches us. Clicks in the last second before the start all count at the start, and lots decide among them. Clicking again, or opening several pages, changes nothing.",
       ],
       [
         "When very many come at once",

@@ -172,7 +172,7 @@ function Unpaid({ event }: { event: SaleEvent }) {
 }
 
 function Admitted({ entry }: { entry: Extract<Entry, { outcome: "ADMITTED" }> }) {
-  const { loaded, entries, reload } = useOrder(entry.orderId);
+  const { loaded, entries, reload } = useOrder(entry.orderId, true);
   const order = loaded.data;
   const text = messages.release;
   if (!order) return <UnderWay {...messages.status.deciding} />;

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -28,6 +29,7 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketOutbound;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A service that responds with its name and the request that it received. Test headers change its
@@ -60,6 +62,7 @@ final class FakeService {
     private final Set<String> dropped = ConcurrentHashMap.newKeySet();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final BlockingQueue<Integer> hangUps = new LinkedBlockingQueue<>();
+    private final Map<String, Function<JsonNode, Mono<?>>> scripted = new ConcurrentHashMap<>();
     private @Nullable DisposableServer server;
 
     FakeService(String name) {
@@ -83,6 +86,17 @@ final class FakeService {
     /// The close codes of the browsers that disconnected.
     BlockingQueue<Integer> hangUps() {
         return hangUps;
+    }
+
+    /// Responds to this path with JSON instead.
+    ///
+    /// @param response is given the request's body
+    void script(String path, Function<JsonNode, Mono<?>> response) {
+        scripted.put(path, response);
+    }
+
+    void forgetScripts() {
+        scripted.clear();
     }
 
     /// Also closes its connections.
@@ -174,6 +188,17 @@ final class FakeService {
     }
 
     private Publisher<Void> answer(HttpServerRequest request, HttpServerResponse response) {
+        var script = scripted.get(request.uri());
+        if (script != null) {
+            return response.sendString(
+                    request.receive()
+                            .aggregate()
+                            .asString()
+                            .defaultIfEmpty("")
+                            .map(JSON::readTree)
+                            .flatMap(script)
+                            .map(JSON::writeValueAsString));
+        }
         var drop = request.requestHeaders().get(DROP);
         if (drop != null) {
             seen.merge(drop, 1, Integer::sum);

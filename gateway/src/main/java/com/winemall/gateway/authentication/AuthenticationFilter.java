@@ -12,7 +12,7 @@ import com.winemall.gateway.ratelimit.RateLimiter.Permit;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.tokens.TokenDecoder;
-import java.net.InetAddress;
+import java.util.List;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;
@@ -122,13 +122,15 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
     /// Rejected callers are limited, too: they may be guessing tokens. The photos of a page would
     /// use up a customer's limit, and count for the address only.
     private Mono<Permit> acquire(Identity identity, ServerWebExchange exchange) {
+        if (exchange.getAttribute(RateLimiter.GRANTED) != null) {
+            return Mono.just(new Permit.Granted());
+        }
         var isPhoto = PublicPaths.isPhoto(exchange.getRequest());
         var customer = identity instanceof Customer(var id) && !isPhoto ? id : null;
-        var address = exchange.getRequest().getRemoteAddress();
         return limits.acquire(
-                isLogin(exchange),
-                customer,
-                address == null ? InetAddress.getLoopbackAddress() : address.getAddress());
+                        isLogin(exchange),
+                        List.of(RateLimiter.Client.of(exchange.getRequest(), customer)))
+                .map(List::getFirst);
     }
 
     private Mono<Void> decide(

@@ -11,11 +11,13 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -23,6 +25,9 @@ import reactor.core.publisher.Mono;
 /// finds deleted accounts. While Redis is down or slow, requests go on without limits.
 @Component
 public class RateLimiter {
+
+    /// An attribute of requests that have their permit already.
+    public static final String GRANTED = RateLimiter.class.getName();
 
     private static final Logger log = LoggerFactory.getLogger(RateLimiter.class);
 
@@ -50,24 +55,27 @@ public class RateLimiter {
                         .register(meters);
     }
 
-    /// @param customer null without login
-    public Mono<Permit> acquire(
-            boolean credentials, @Nullable String customer, InetAddress address) {
+    /// @param credentials whether the requests have passwords to check
+    /// @return one for each of the clients, which have sent a request each
+    public Mono<List<Permit>> acquire(boolean credentials, List<Client> clients) {
         var limits = credentials ? settings.credentials() : settings.ordinary();
         var kind = credentials ? "c" : "o";
         List<String> keys = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
-        add(keys, arguments, "a:" + kind + ":" + network(address), limits.address());
-        if (customer != null) {
-            add(keys, arguments, person(kind, customer), limits.person());
+        for (var client : clients) {
+            add(keys, arguments, "a:" + kind + ":" + network(client.address()), limits.address());
+            if (client.customer() != null) {
+                add(keys, arguments, person(kind, client.customer()), limits.person());
+            }
         }
+        clients.forEach(client -> arguments.add(client.customer() == null ? "1" : "2"));
         return buckets.take(keys, arguments)
                 .transform(CircuitBreakerOperator.of(redis))
                 .onErrorResume(_ -> {
-                    skipped.increment();
-                    return Mono.just(0L);
+                    skipped.increment(clients.size());
+                    return Mono.just(Collections.nCopies(clients.size(), 0L));
                 })
-                .map(RateLimiter::permit);
+                .map(waits -> waits.stream().map(RateLimiter::permit).toList());
     }
 
     private static Permit permit(long micros) {
@@ -113,6 +121,17 @@ public class RateLimiter {
         return address instanceof Inet6Address
                 ? HexFormat.of().formatHex(address.getAddress(), 0, IPV6_NETWORK_BYTES)
                 : address.getHostAddress();
+    }
+
+    /// @param customer null without login
+    public record Client(@Nullable String customer, InetAddress address) {
+
+        public static Client of(ServerHttpRequest request, @Nullable String customer) {
+            var address = request.getRemoteAddress();
+            return new Client(
+                    customer,
+                    address == null ? InetAddress.getLoopbackAddress() : address.getAddress());
+        }
     }
 
     /// Whether a request may go on.

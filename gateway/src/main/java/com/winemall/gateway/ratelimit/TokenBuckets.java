@@ -60,17 +60,17 @@ class TokenBuckets {
                         .build());
     }
 
-    /// Takes one token from each bucket, or none.
+    /// For each of some requests, takes one token from all its buckets, or none.
     ///
     /// @param keys the buckets
-    /// @param arguments their rates and sizes, as the script expects them
-    /// @return microseconds until there are enough tokens; 0 if they were taken; -1 if a bucket is
-    ///   closed
-    Mono<Long> take(List<String> keys, List<String> arguments) {
+    /// @param arguments as the script expects them
+    /// @return for each request the microseconds until there are enough tokens; 0 if they were
+    ///   taken; -1 if a bucket is closed
+    Mono<List<Long>> take(List<String> keys, List<String> arguments) {
         return call(commands ->
                 commands.eval(
                         script,
-                        ScriptOutputType.INTEGER,
+                        ScriptOutputType.MULTI,
                         keys.toArray(String[]::new),
                         arguments.toArray(String[]::new)));
     }

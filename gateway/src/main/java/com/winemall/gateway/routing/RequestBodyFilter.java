@@ -3,6 +3,7 @@ package com.winemall.gateway.routing;
 import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
 import io.netty.channel.ChannelException;
+import java.util.function.BiFunction;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;
@@ -21,7 +22,7 @@ import reactor.core.publisher.Mono;
 /// Reads a request's body, up to a size, before a service is called: a slow client costs no
 /// connection to the service and does not open its circuit breaker.
 @Component
-class RequestBodyFilter implements GlobalFilter, Ordered {
+public class RequestBodyFilter implements GlobalFilter, Ordered {
 
     private static final int BYTES_MAX = 256 * 1024;
 
@@ -38,18 +39,26 @@ class RequestBodyFilter implements GlobalFilter, Ordered {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+        return read(exchange, (complete, _) -> chain.filter(complete));
+    }
+
+    /// Answers the request if its body is too large or incomplete.
+    ///
+    /// @param then is given the body, and an exchange from which it can be read again
+    public Mono<Void> read(
+            ServerWebExchange exchange, BiFunction<ServerWebExchange, byte[], Mono<Void>> then) {
         var headers = exchange.getRequest().getHeaders();
         long length = headers.getContentLength();
         if (length > BYTES_MAX) {
             return tooLarge(exchange);
         }
         if (length <= 0 && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING)) {
-            return chain.filter(exchange);
+            return then.apply(exchange, new byte[0]);
         }
         return DataBufferUtils.join(exchange.getRequest().getBody(), BYTES_MAX)
                 .map(RequestBodyFilter::bytes)
                 .defaultIfEmpty(new byte[0])
-                .map(body -> chain.filter(withBody(exchange, body)))
+                .map(body -> then.apply(withBody(exchange, body), body))
                 .onErrorResume(failure -> Mono.just(refuse(exchange, failure)))
                 .flatMap(result -> result);
     }

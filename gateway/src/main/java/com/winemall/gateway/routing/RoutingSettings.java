@@ -16,12 +16,12 @@ import org.springframework.validation.annotation.Validated;
 /// Where the services are, and how long they may take to respond.
 @Validated
 @ConfigurationProperties("winemall")
-record RoutingSettings(
+public record RoutingSettings(
         @NotNull @Valid Services services,
         @NotNull Map<TimeoutProfile, Duration> timeouts,
         @DefaultValue Instances instances) {
 
-    Duration timeout(TimeoutProfile profile) {
+    public Duration timeout(TimeoutProfile profile) {
         return Objects.requireNonNull(timeouts.get(profile), () -> "no timeout for " + profile);
     }
 

@@ -3,10 +3,15 @@ package com.winemall.firstcome;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.Entry.Changed;
+import com.winemall.starter.FreshIds;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -25,10 +30,12 @@ public class AdmissionService {
 
     private static final String UNWRITTEN = "UNWRITTEN";
     private static final String SOON = "SOON";
+    private static final String BEHIND = "BEHIND";
 
     private static final int POOLS_CACHED_MAX = 1_000;
     private static final int TICKET_BYTES = 16;
     private static final Duration FIRST_DELAY = Duration.ofMillis(5);
+    private static final Duration ATTEMPT_DELAY = Duration.ofMillis(20);
     private static final Duration DELAY_MAX = Duration.ofMillis(100);
 
     private final PoolScripts scripts;
@@ -36,6 +43,7 @@ public class AdmissionService {
     private final JdbcPools pools;
     private final JdbcAdmissions admissions;
     private final DirtyPools dirtyPools;
+    private final FreshIds ids;
     private final Duration timeout;
     private final SecureRandom random = new SecureRandom();
 
@@ -49,12 +57,14 @@ public class AdmissionService {
             JdbcPools pools,
             JdbcAdmissions admissions,
             DirtyPools dirtyPools,
+            FreshIds ids,
             FirstComeSettings settings) {
         this.scripts = scripts;
         this.writer = writer;
         this.pools = pools;
         this.admissions = admissions;
         this.dirtyPools = dirtyPools;
+        this.ids = ids;
         this.timeout = settings.timeout();
         this.absentPools =
                 Caffeine.newBuilder()
@@ -63,28 +73,100 @@ public class AdmissionService {
                         .build();
     }
 
+    /// Repeats the arrival until it is decided, or the timeout is over.
     public AdmissionResult enter(UUID poolId, Arrival arrival) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        var delay = FIRST_DELAY;
-        var reply = scripts.enter(poolId, arrival, newTicket());
-        if (reply.text(0).equals(NOT_READY)) {
-            var absent = absentPools.get(poolId, this::unlessExpected);
-            if (absent.isPresent()) {
-                return absent.get();
-            }
-            dirtyPools.add(poolId);
+        var attempt = attempt(poolId, List.of(arrival)).getFirst();
+        while (attempt instanceof Attempt.Again(var after) && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(after.toNanos());
+            attempt = attempt(poolId, List.of(arrival)).getFirst();
         }
-        var result = result(poolId, arrival, reply);
-        while (result.isEmpty() && System.nanoTime() < deadline) {
-            if (reply.text(0).equals(SOON)) {
-                LockSupport.parkNanos(Duration.ofMillis(reply.number(1)).toNanos());
-            } else {
-                delay = waitFor(delay);
+        return attempt instanceof Attempt.Decided(var result)
+                ? result
+                : new AdmissionResult.NotReady();
+    }
+
+    /// Decides about arrivals in their order, with one call of Redis and one commit.
+    ///
+    /// @param arrivals at most some hundred: Redis does nothing else meanwhile
+    /// @return one for each arrival
+    public List<Attempt> attempt(UUID poolId, List<Arrival> arrivals) {
+        var entered = scripts.enter(poolId, arrivals, this::newTicket);
+        var entries = entered.entries();
+        var refusals = write(entries);
+
+        List<Attempt> attempts = new ArrayList<>();
+        List<Integer> repeated = new ArrayList<>();
+        for (int i = 0; i < arrivals.size(); i++) {
+            var reply = entered.replies().get(i);
+            attempts.add(attempt(reply, arrivals.get(i).person(), refusals));
+            // They waited for people who came early, or for their own entry, which is written now.
+            if (reply.text(0).equals(BEHIND)
+                    || (reply.text(0).equals(UNWRITTEN) && !entries.isEmpty())) {
+                repeated.add(i);
             }
-            reply = scripts.enter(poolId, arrival, newTicket());
-            result = result(poolId, arrival, reply);
         }
-        return result.orElseGet(AdmissionResult.NotReady::new);
+        if (!repeated.isEmpty()) {
+            var again = attempt(poolId, repeated.stream().map(arrivals::get).toList()).iterator();
+            repeated.forEach(i -> attempts.set(i, again.next()));
+        }
+        return attempts;
+    }
+
+    /// Runs the code of [#attempt] with a pool that exists only in Redis and only meanwhile. A
+    /// quarter of the arrivals is admitted, and nothing is stored.
+    public List<Attempt> rehearse(List<Arrival> arrivals) {
+        var poolId = ids.next();
+        var pool =
+                new PoolRow(
+                        poolId,
+                        Math.ceilDiv(arrivals.size(), 4),
+                        0,
+                        1,
+                        false,
+                        0,
+                        Instant.EPOCH,
+                        null,
+                        PoolState.OPEN,
+                        null,
+                        1);
+        try {
+            scripts.rebuild(pool, 0, 0);
+            scripts.finish(pool);
+            var entered = scripts.enter(poolId, arrivals, this::newTicket);
+            scripts.stored(poolId, entered.entries());
+            var replies = entered.replies().iterator();
+            return arrivals.stream()
+                    .map(it -> attempt(replies.next(), it.person(), Map.of()))
+                    .toList();
+        } finally {
+            scripts.delete(poolId);
+        }
+    }
+
+    /// @return why PostgreSQL refused entries, by their ids
+    private Map<String, String> write(List<Entry> entries) {
+        var results = writer.write(entries).iterator();
+        Map<String, String> refusals = new HashMap<>();
+        entries.forEach(
+                entry -> results.next().ifPresent(reason -> refusals.put(entry.id(), reason)));
+        return refusals;
+    }
+
+    private Attempt attempt(ScriptReply reply, UUID person, Map<String, String> refusals) {
+        return switch (reply.text(0)) {
+            case SOON -> new Attempt.Again(Duration.ofMillis(reply.number(1)));
+            case UNWRITTEN, BEHIND -> new Attempt.Again(ATTEMPT_DELAY);
+            case NOT_READY -> {
+                var absent = absentPools.get(reply.poolId(), this::unlessExpected);
+                if (absent.isPresent()) {
+                    yield new Attempt.Decided(absent.get());
+                }
+                dirtyPools.add(reply.poolId());
+                yield new Attempt.Again(DELAY_MAX);
+            }
+            default -> new Attempt.Decided(result(reply, person, refusals));
+        };
     }
 
     /// Empty if the pool will be in Redis soon.
@@ -156,47 +238,39 @@ public class AdmissionService {
         scripts.count(poolId, code);
     }
 
-    /// Empty if the request has to be repeated.
-    private Optional<AdmissionResult> result(UUID poolId, Arrival arrival, ScriptReply reply) {
-        var person = arrival.person();
+    private AdmissionResult result(ScriptReply reply, UUID person, Map<String, String> refusals) {
         return switch (reply.text(0)) {
             case "ADMITTED" -> {
                 var entry = (Changed) reply.entry(1);
-                yield Optional.of(
-                        write(entry)
-                                .orElseGet(() ->
-                                        new AdmissionResult.Admitted(entry.admission(), false)));
+                var refusal = refusals.get(entry.id());
+                yield refusal == null
+                        ? new AdmissionResult.Admitted(entry.admission(), false)
+                        : new AdmissionResult.Refused(refusal);
             }
             case "JOINED" -> {
-                var refusal = write((Changed) reply.entry(1));
-                if (refusal.isPresent()) {
-                    leave(poolId, person);
+                var refusal = refusals.get(reply.entry(1).id());
+                if (refusal == null) {
+                    yield new AdmissionResult.Waiting(reply.number(2), false);
                 }
-                yield Optional.of(
-                        refusal.orElseGet(
-                                () -> new AdmissionResult.Waiting(reply.number(2), false)));
+                leave(reply.poolId(), person);
+                yield new AdmissionResult.Refused(refusal);
             }
-            case "WAITING" -> Optional.of(new AdmissionResult.Waiting(reply.number(1), true));
-            case "QUEUED" -> Optional.of(inWaitingRoom(reply));
-            case "SAME" ->
-                    Optional.of(new AdmissionResult.Admitted(reply.admission(1, person), true));
-            case "ALREADY" ->
-                    Optional.of(new AdmissionResult.AlreadyIn(reply.admission(1, person)));
-            case "SOLD_OUT" -> Optional.of(new AdmissionResult.SoldOut());
-            case "NOT_OPEN" -> Optional.of(new AdmissionResult.NotOpen());
-            case "PAUSED" -> Optional.of(new AdmissionResult.Paused());
-            case "CLOSED" -> Optional.of(new AdmissionResult.Closed());
-            case "TOO_MANY" -> Optional.of(new AdmissionResult.TooMany((int) reply.number(1)));
-            case "KEY_REUSED" -> Optional.of(new AdmissionResult.KeyReused());
-            case "UNKNOWN_TICKET" -> Optional.of(new AdmissionResult.UnknownTicket());
-            case UNWRITTEN, SOON, NOT_READY -> Optional.empty();
+            case "ADMITTED_EARLY" ->
+                    new AdmissionResult.Admitted(reply.admission(1, person), false);
+            case "JOINED_EARLY" -> new AdmissionResult.Waiting(reply.number(1), false);
+            case "WAITING" -> new AdmissionResult.Waiting(reply.number(1), true);
+            case "QUEUED" -> inWaitingRoom(reply);
+            case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
+            case "ALREADY" -> new AdmissionResult.AlreadyIn(reply.admission(1, person));
+            case "SOLD_OUT" -> new AdmissionResult.SoldOut();
+            case "NOT_OPEN" -> new AdmissionResult.NotOpen();
+            case "PAUSED" -> new AdmissionResult.Paused();
+            case "CLOSED" -> new AdmissionResult.Closed();
+            case "TOO_MANY" -> new AdmissionResult.TooMany((int) reply.number(1));
+            case "KEY_REUSED" -> new AdmissionResult.KeyReused();
+            case "UNKNOWN_TICKET" -> new AdmissionResult.UnknownTicket();
             default -> throw new IllegalStateException("unknown reply " + reply.text(0));
         };
-    }
-
-    /// @return the refusal, if PostgreSQL refused the entry
-    private Optional<AdmissionResult> write(Changed entry) {
-        return writer.write(List.of(entry)).getFirst().map(AdmissionResult.Refused::new);
     }
 
     private AdmissionStatus stored(UUID poolId, UUID person, AdmissionStatus otherwise) {

@@ -6,7 +6,17 @@ import java.util.List;
 public final class PoolKeys {
 
     private static final List<String> PARTS =
-            List.of("pool", "people", "line", "entries", "ended", "answers", "room", "seconds");
+            List.of(
+                    "pool",
+                    "people",
+                    "line",
+                    "entries",
+                    "ended",
+                    "answers",
+                    "room",
+                    "seconds",
+                    "early",
+                    "early-arrivals");
 
     private PoolKeys() {}
 

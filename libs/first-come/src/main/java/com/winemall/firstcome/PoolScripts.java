@@ -18,7 +18,10 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
@@ -55,25 +58,33 @@ class PoolScripts {
         this.takeoverDelay = settings.takeoverDelay();
     }
 
-    ScriptReply enter(UUID poolId, Arrival arrival, String newTicket) {
-        List<Object> arguments = new ArrayList<>();
-        arguments.add(arrival.person());
-        arguments.add(arrival.reference());
-        arguments.add(Objects.requireNonNullElse(arrival.request(), ""));
-        arguments.add(arrival.quantity());
-        arguments.add(Objects.requireNonNullElse(arrival.ticket(), ""));
-        arguments.add(newTicket);
-        arguments.add(writer);
-        var wave = arrival.wave();
-        if (wave != null) {
-            arguments.add(wave.perPerson());
-            arguments.add(ScriptReply.micros(wave.opensAt()));
-            for (var kept : wave.kept()) {
-                arguments.add(ScriptReply.micros(kept.until()));
-                arguments.add(kept.units());
-            }
+    /// @param newTickets for the waiting room
+    Entered enter(UUID poolId, List<Arrival> arrivals, Supplier<String> newTickets) {
+        List<Object> arguments = new ArrayList<>(List.of(writer, CHUNK));
+        for (var arrival : arrivals) {
+            arguments.add(arrival.person());
+            arguments.add(AdmissionLog.pseudonym(poolId, arrival.person()));
+            arguments.add(arrival.reference());
+            arguments.add(Objects.requireNonNullElse(arrival.request(), ""));
+            arguments.add(arrival.quantity());
+            arguments.add(Objects.requireNonNullElse(arrival.ticket(), ""));
+            arguments.add(newTickets.get());
+            arguments.addAll(fields(arrival.wave()));
         }
-        return run(Script.ENTER, poolId, arguments.toArray());
+        var reply = run(Script.ENTER, poolId, arguments.toArray());
+        return new Entered(reply.entries(0), reply.replies(1));
+    }
+
+    private static List<Object> fields(@Nullable Wave wave) {
+        if (wave == null) {
+            return List.of("", "", "");
+        }
+        var kept =
+                wave.kept().stream().map(it -> ScriptReply.micros(it.until()) + ":" + it.units());
+        return List.of(
+                wave.perPerson(),
+                ScriptReply.micros(wave.opensAt()),
+                kept.collect(Collectors.joining(" ")));
     }
 
     ScriptReply status(UUID poolId, UUID person) {
@@ -229,6 +240,10 @@ class PoolScripts {
                         counts.stream().map(SecondCount::name).toArray());
     }
 
+    void delete(UUID poolId) {
+        redis.delete(PoolKeys.of(poolId.toString()));
+    }
+
     void expire(UUID poolId, Duration after) {
         PoolKeys.of(poolId.toString()).forEach(key -> redis.expire(key, after));
     }
@@ -303,6 +318,22 @@ class PoolScripts {
         private final RedisScript<?> lua =
                 RedisScript.of(
                         source("pool") + source(name().toLowerCase(Locale.ROOT)), List.class);
+    }
+
+    /// @param early the entries of people who came just before the opening
+    /// @param replies one for each arrival
+    record Entered(List<Entry> early, List<ScriptReply> replies) {
+
+        /// All entries that the script has made.
+        List<Entry> entries() {
+            List<Entry> entries = new ArrayList<>(early);
+            for (var reply : replies) {
+                if (reply.text(0).equals("ADMITTED") || reply.text(0).equals("JOINED")) {
+                    entries.add(reply.entry(1));
+                }
+            }
+            return entries;
+        }
     }
 
     /// The counters of the last seconds.

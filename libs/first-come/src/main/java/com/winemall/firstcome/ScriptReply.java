@@ -35,6 +35,11 @@ record ScriptReply(UUID poolId, List<?> items) {
         return new ScriptReply(poolId, (List<?>) items.get(i)).entries();
     }
 
+    List<ScriptReply> replies(int i) {
+        return ((List<?>) items.get(i))
+                .stream().map(it -> new ScriptReply(poolId, (List<?>) it)).toList();
+    }
+
     /// All items, as entries.
     List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();

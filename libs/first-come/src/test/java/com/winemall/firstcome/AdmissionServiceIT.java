@@ -7,6 +7,7 @@ import static com.winemall.firstcome.TestPools.people;
 import static com.winemall.firstcome.TestPools.terms;
 import static com.winemall.firstcome.TestPools.withQueue;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.JOSEException;
@@ -26,8 +27,10 @@ import java.security.NoSuchAlgorithmException;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -546,8 +549,87 @@ class AdmissionServiceIT {
     }
 
     @Test
+    void arrivals_of_a_batch_are_decided_in_their_order_and_a_double_click_gets_one_place() {
+        var pool = open(terms(2));
+        var people = TestPools.people(3);
+        var twice = arrival(people.getFirst(), "click", 1);
+
+        var attempts =
+                service.attempt(
+                        pool,
+                        List.of(twice, twice, arrival(people.get(1)), arrival(people.get(2))));
+
+        var results = attempts.stream().map(it -> ((Attempt.Decided) it).result()).toList();
+        assertThat(results.subList(0, 3))
+                .extracting(
+                        it -> ((AdmissionResult.Admitted) it).admission().number(),
+                        it -> ((AdmissionResult.Admitted) it).again())
+                .containsExactly(tuple(1L, false), tuple(1L, true), tuple(2L, false));
+        assertThat(results.getLast()).isNotInstanceOf(AdmissionResult.Admitted.class);
+        awaitWares(pool, 2);
+        assertNoDrift(pool);
+    }
+
+    @Test
+    void
+            people_who_come_just_before_the_opening_count_at_it_once_and_in_the_order_of_their_pseudonyms() {
+        var opening = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.MICROS);
+        var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, true, 0, opening, null));
+        var early = TestPools.people(PoolScripts.CHUNK + 20);
+        var arrivals = early.stream().map(TestPools::arrival).toList();
+        await().pollInterval(Duration.ofMillis(10))
+                .until(() -> Instant.now().isAfter(opening.minusMillis(950)));
+
+        assertThat(service.attempt(pool, arrivals)).hasOnlyElementsOfType(Attempt.Again.class);
+        service.attempt(pool, arrivals.subList(0, 3));
+        await().pollInterval(Duration.ofMillis(10)).until(() -> Instant.now().isAfter(opening));
+
+        assertThat(service.enter(pool, arrival(UUID.randomUUID())))
+                .as("after the opening, but before the others ask again")
+                .isEqualTo(new AdmissionResult.Waiting(early.size() - 5 + 1, false));
+        var inOrder =
+                early.stream()
+                        .sorted(Comparator.comparing(it -> AdmissionLog.pseudonym(pool, it)))
+                        .toList();
+        for (int i = 0; i < 5; i++) {
+            var told = (AdmissionResult.Admitted) service.enter(pool, arrival(inOrder.get(i)));
+            assertThat(told.again()).isFalse();
+            assertThat(told.admission().number()).isEqualTo(i + 1);
+            assertThat(told.admission().arrivedAt()).isEqualTo(opening);
+            assertThat(told.admission().fromQueue()).isFalse();
+        }
+        assertThat(service.enter(pool, arrival(inOrder.get(5))))
+                .isEqualTo(new AdmissionResult.Waiting(1, false));
+        assertThat(service.enter(pool, arrival(inOrder.getFirst())))
+                .isInstanceOf(AdmissionResult.AlreadyIn.class);
+        awaitWares(pool, 5);
+        assertNoDrift(pool);
+    }
+
+    @Test
+    void a_rehearsal_admits_and_refuses_but_leaves_nothing() {
+        var arrivals = TestPools.people(8).stream().map(TestPools::arrival).toList();
+
+        var results =
+                service.rehearse(arrivals).stream()
+                        .map(it -> ((Attempt.Decided) it).result())
+                        .toList();
+
+        assertThat(results.subList(2, 8)).containsOnly(new AdmissionResult.SoldOut());
+        var pool = ((AdmissionResult.Admitted) results.get(1)).admission().poolId();
+        assertThat(redis.keys("*" + pool + "*")).isEmpty();
+        assertThat(rows.find(pool)).isEmpty();
+        assertThat(
+                        jdbc.sql("select from place where pool_id = :id")
+                                .param("id", pool)
+                                .query()
+                                .listOfRows())
+                .isEmpty();
+    }
+
+    @Test
     void a_pool_admits_only_while_it_is_open() {
-        var soon = Instant.now().plusMillis(600);
+        var soon = Instant.now().plusMillis(2_000);
         var terms = terms(5);
         var pool =
                 open(new PoolTerms(terms.poolId(), 5, 1, false, 0, soon, soon.plusMillis(1_500)));

@@ -110,17 +110,16 @@ class ScriptsAgainstModelIT {
             int quantity = 1 + random.nextInt(3);
             note("enter " + people.indexOf(person) + " " + quantity + " " + request);
 
+            var arrival =
+                    new Arrival(
+                            person,
+                            UUID.randomUUID(),
+                            request.isEmpty() ? null : request,
+                            quantity,
+                            null,
+                            null);
             var reply =
-                    scripts.enter(
-                            poolId,
-                            new Arrival(
-                                    person,
-                                    UUID.randomUUID(),
-                                    request.isEmpty() ? null : request,
-                                    quantity,
-                                    null,
-                                    null),
-                            "ticket");
+                    scripts.enter(poolId, List.of(arrival), () -> "ticket").replies().getFirst();
 
             assertThat(told(reply)).as(story()).isEqualTo(model.enter(person, request, quantity));
         }

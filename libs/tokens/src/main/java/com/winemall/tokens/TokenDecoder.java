@@ -92,7 +92,7 @@ public final class TokenDecoder implements JwtDecoder {
                 : null;
     }
 
-    private static JwtDecoder verifier(JWKSource<SecurityContext> keys, Clock clock) {
+    static JwtDecoder verifier(JWKSource<SecurityContext> keys, Clock clock) {
         var processor = new DefaultJWTProcessor<SecurityContext>();
         processor.setJWSKeySelector(new JWSVerificationKeySelector<>(JWSAlgorithm.RS256, keys));
         // Spring's validators check the claims.

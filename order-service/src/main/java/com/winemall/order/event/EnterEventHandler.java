@@ -1,13 +1,18 @@
 package com.winemall.order.event;
 
+import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.Arrival;
+import com.winemall.firstcome.Attempt;
 import com.winemall.starter.FreshIds;
+import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -18,9 +23,13 @@ public class EnterEventHandler {
 
     private static final String INELIGIBLE = "ineligible";
 
+    /// So many entries at once are a [Rush].
+    private static final int CROWD = 16;
+
     private final Eligibility eligibility;
     private final AdmissionService admissions;
     private final EntryResults results;
+    private final Rush rush;
     private final FreshIds ids;
     private final Clock clock;
 
@@ -28,11 +37,13 @@ public class EnterEventHandler {
             Eligibility eligibility,
             AdmissionService admissions,
             EntryResults results,
+            Rush rush,
             FreshIds ids,
             Clock clock) {
         this.eligibility = eligibility;
         this.admissions = admissions;
         this.results = results;
+        this.rush = rush;
         this.ids = ids;
         this.clock = clock;
     }
@@ -40,17 +51,42 @@ public class EnterEventHandler {
     /// @return empty if the customer is not eligible
     public Optional<AdmissionResult> handle(EnterEvent entry) {
         var event = entry.event();
-        if (event.status() == EventStatus.OPEN && !isEligible(entry)) {
+        if (event.status() != EventStatus.OPEN) {
+            return Optional.of(
+                    told(
+                            entry,
+                            event.status().isOver()
+                                    ? new AdmissionResult.Closed()
+                                    : new AdmissionResult.NotOpen()));
+        }
+        if (!isEligible(entry)) {
             admissions.count(event.id().value(), INELIGIBLE);
             results.publish(result(entry, EntryOutcome.INELIGIBLE, null));
             return Optional.empty();
         }
-        var answer = answer(entry);
-        var outcome = outcome(answer);
-        if (outcome != null) {
-            results.publish(result(entry, outcome, answer));
+        return Optional.of(told(entry, admissions.enter(event.id().value(), arrival(entry))));
+    }
+
+    /// Whether the entry is one for [#handleAll].
+    public boolean isForPool(EnterEvent entry) {
+        return entry.event().status() == EventStatus.OPEN && isEligible(entry);
+    }
+
+    /// Decides about entries of one event together, in their order.
+    ///
+    /// @return one for each entry
+    public List<Attempt> handleAll(EventId event, List<EnterEvent> entries) {
+        if (entries.size() >= CROWD) {
+            rush.goesOn();
         }
-        return Optional.of(answer);
+        var attempts =
+                admissions.attempt(event.value(), entries.stream().map(this::arrival).toList());
+        return IntStream.range(0, entries.size())
+                .mapToObj(i ->
+                        attempts.get(i) instanceof Attempt.Decided(var answer)
+                                ? new Attempt.Decided(told(entries.get(i), answer))
+                                : attempts.get(i))
+                .toList();
     }
 
     private boolean isEligible(EnterEvent entry) {
@@ -59,24 +95,25 @@ public class EnterEventHandler {
                 && eligibility.isEligible(entry.customerId(), event.id());
     }
 
-    private AdmissionResult answer(EnterEvent entry) {
-        var event = entry.event();
-        if (event.status().isOver()) {
-            return answerBeforeTheEnd(entry);
+    private Arrival arrival(EnterEvent entry) {
+        return new Arrival(
+                entry.customerId().value(),
+                ids.next(),
+                entry.key(),
+                entry.quantity(),
+                entry.ticket(),
+                entry.event().waves().of(entry.grade()));
+    }
+
+    /// What the customer is told, which is also published.
+    private AdmissionResult told(EnterEvent entry, AdmissionResult decided) {
+        var answer =
+                decided instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : decided;
+        var outcome = outcome(answer);
+        if (outcome != null) {
+            results.publish(result(entry, outcome, answer));
         }
-        if (event.status() != EventStatus.OPEN) {
-            return new AdmissionResult.NotOpen();
-        }
-        var arrival =
-                new Arrival(
-                        entry.customerId().value(),
-                        ids.next(),
-                        entry.key(),
-                        entry.quantity(),
-                        entry.ticket(),
-                        event.waves().of(entry.grade()));
-        var answer = admissions.enter(event.id().value(), arrival);
-        return answer instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : answer;
+        return answer;
     }
 
     /// Repeats the answer to a request whose first answer was lost before the event ended.

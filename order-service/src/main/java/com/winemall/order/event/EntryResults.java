@@ -16,6 +16,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,10 @@ class EntryResults extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(EntryResults.class);
     private static final long IDLE_LOOK_MILLIS = 200;
+
+    /// Each request to Kafka costs as much as dozens of results.
+    private static final Duration LINGER = Duration.ofMillis(200);
+
     private static final int QUEUE_MAX = 50_000;
     private static final int BATCH_MAX = 1_000;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -65,6 +70,9 @@ class EntryResults extends Worker {
                 var first = queue.poll(IDLE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
                 if (first != null) {
                     batch.add(first);
+                    if (isRunning() && queue.size() < BATCH_MAX) {
+                        LockSupport.parkNanos(LINGER.toNanos());
+                    }
                     queue.drainTo(batch, BATCH_MAX - 1);
                     send(batch);
                 }

@@ -19,10 +19,11 @@ import com.winemall.order.core.OrderTimes;
 import com.winemall.order.live.CustomerUpdate;
 import com.winemall.order.live.Frame;
 import com.winemall.order.live.LiveBroadcast;
-import com.winemall.order.ordering.PlaceOrderHandler;
+import com.winemall.order.ordering.OrderBatches;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -44,10 +45,11 @@ class EventAdmissions implements PoolOwner {
     private final EventCache cache;
     private final SaleEvents events;
     private final CallOffs callOffs;
-    private final PlaceOrderHandler placing;
+    private final OrderBatches orders;
     private final EntryResults results;
     private final LiveBroadcast broadcast;
     private final Outbox outbox;
+    private final Rush rush;
     private final OrderTimes times;
     private final Clock clock;
 
@@ -55,19 +57,21 @@ class EventAdmissions implements PoolOwner {
             EventCache cache,
             SaleEvents events,
             CallOffs callOffs,
-            PlaceOrderHandler placing,
+            OrderBatches orders,
             EntryResults results,
             LiveBroadcast broadcast,
             Outbox outbox,
+            Rush rush,
             OrderTimes times,
             Clock clock) {
         this.cache = cache;
         this.events = events;
         this.callOffs = callOffs;
-        this.placing = placing;
+        this.orders = orders;
         this.results = results;
         this.broadcast = broadcast;
         this.outbox = outbox;
+        this.rush = rush;
         this.times = times;
         this.clock = clock;
     }
@@ -75,7 +79,11 @@ class EventAdmissions implements PoolOwner {
     @Override
     public Map<Admission, String> admitted(List<Admission> admissions) {
         var now = clock.instant();
-        placing.placeAdmitted(admissions.stream().map(admission -> order(admission, now)).toList());
+        var placed = admissions.stream().map(admission -> order(admission, now)).toList();
+        if (rush.isOn()) {
+            placed.forEach(order -> order.allowForDelay(Rush.DELAY_MAX));
+        }
+        orders.placeInRush(placed);
         // The others were admitted at once and got the result in the response.
         var served = admissions.stream().filter(Admission::fromQueue).toList();
         tell(served, "ADMITTED", now);
@@ -110,7 +118,7 @@ class EventAdmissions implements PoolOwner {
     @Override
     public void joined(List<QueuePosition> people) {
         var now = clock.instant();
-        outbox.add(
+        outbox.addAfterRush(
                 people.stream()
                         .map(it ->
                                 outgoing(

@@ -81,6 +81,13 @@ public class OrderBatches {
         changeAll(Set.of(), batch -> placed.forEach(batch::place));
     }
 
+    /// Like [#place], but their sagas start when a rush is over.
+    public void placeInRush(Collection<Order> placed) {
+        var batch = batchOf(List.of());
+        placed.forEach(batch::place);
+        store(batch, outbox::addAfterRush);
+    }
+
     /// @return empty if there is no such order
     public <R> Optional<R> change(OrderId id, Function<LockedOrder, R> rule) {
         return change(id, _ -> true, rule);
@@ -123,23 +130,27 @@ public class OrderBatches {
     }
 
     private <R> R decide(List<Order> locked, Function<OrderBatch, R> rules) {
-        var sources =
-                new OrderBatch.Sources(
-                        orders::lockPayments, extensions, reductions, refunds, disputes);
-        var batch = new OrderBatch(clock.instant(), settings, ids::next, locked, sources);
+        var batch = batchOf(locked);
         var result = rules.apply(batch);
-        store(batch);
+        store(batch, outbox::add);
         return result;
     }
 
-    private void store(OrderBatch batch) {
+    private OrderBatch batchOf(List<Order> locked) {
+        var sources =
+                new OrderBatch.Sources(
+                        orders::lockPayments, extensions, reductions, refunds, disputes);
+        return new OrderBatch(clock.instant(), settings, ids::next, locked, sources);
+    }
+
+    private void store(OrderBatch batch, Consumer<List<Outgoing>> send) {
         orders.insert(batch.placedOrders());
         orders.update(batch.changedOrders(), batch.changedPayments());
         extensions.store(batch.changedExtensions());
         reductions.store(batch.changedReductions());
         refunds.store(batch.changedRefunds());
         disputes.store(batch.changedDisputes());
-        outbox.add(messages(batch));
+        send.accept(messages(batch));
         // Before the listeners' slower work: requests on this instance wait for it.
         changes.announce(batch.visiblyChangedOrders());
         listeners.get().forEach(listener -> listener.stored(batch));

@@ -479,7 +479,7 @@ class EventIT {
 
     @Test
     void an_event_opens_at_its_start() {
-        var startsAt = Instant.now().plusSeconds(4).truncatedTo(ChronoUnit.MICROS);
+        var startsAt = Instant.now().plusSeconds(5).truncatedTo(ChronoUnit.MICROS);
         var event = created(plan().quantity(5).startsAt(startsAt));
         assertThat(view(event).text("status")).isEqualTo("SCHEDULED");
         assertThat(view(event).number("remaining")).isEqualTo(5);
@@ -493,8 +493,77 @@ class EventIT {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> enter(event, new Guest(), 1).status() == 201);
-        assertThat(firstArrival(event)).isBetween(startsAt, startsAt.plusSeconds(2));
+        assertThat(firstArrival(event)).as("of a click just before it").isEqualTo(startsAt);
         assertThat(view(event).text("status")).isEqualTo("OPEN");
+    }
+
+    @Test
+    void a_batch_of_entries_gets_the_answers_of_single_ones_or_is_told_to_come_alone() {
+        var event = opened(plan().quantity(1));
+        var unknown = new EventId(UUID.randomUUID());
+        var first = new Guest();
+
+        var replies =
+                batch(
+                        List.of(
+                                batched(event, "no token", false),
+                                batched(event, first.token(), false),
+                                batched(unknown, first.token(), false),
+                                batched(event, new Guest().token(), false)));
+
+        assertThat(replies.get(0)).isEmpty();
+        assertThat(replies.get(2)).isEmpty();
+        var admitted = JSON.readTree(replies.at("/1/response/body").asString());
+        assertThat(replies.at("/1/response/status").asInt()).isEqualTo(201);
+        assertThat(replies.at("/1/response/headers/Location").asString())
+                .isEqualTo("/api/orders/" + admitted.path("orderId").asString());
+        assertThat(admitted.path("orderId"))
+                .isEqualTo(
+                        get("/api/events/" + event + "/entries/me", first).body().path("orderId"));
+        assertThat(replies.at("/3/response/status").asInt()).isEqualTo(409);
+        assertThat(JSON.readTree(replies.at("/3/response/body").asString()))
+                .isEqualTo(enter(event, new Guest(), 1).body());
+    }
+
+    @Test
+    void the_sagas_of_a_crowd_start_when_it_has_its_answers() {
+        var event = opened(plan().quantity(20));
+        var crowd =
+                Stream.generate(() -> batched(event, new Guest().token(), false))
+                        .limit(20)
+                        .toList();
+
+        assertThat(batch(crowd))
+                .allSatisfy(it -> assertThat(it.at("/response/status").asInt()).isEqualTo(201));
+
+        await().atMost(TIMEOUT).until(() -> placedOf(event).size() == 20);
+    }
+
+    @Test
+    void a_rehearsal_is_due_minutes_before_a_start_and_leaves_no_entry() {
+        var event = created(plan().quantity(5).startsAt(Instant.now().plusSeconds(300)));
+        await().atMost(TIMEOUT)
+                .until(() -> get("/entry-batches/rehearsal", null).body().has("eventId"));
+
+        var replies = batch(Collections.nCopies(4, batched(event, "", true)));
+
+        assertThat(replies)
+                .extracting(it -> it.at("/response/status").asInt())
+                .containsExactly(201, 409, 409, 409);
+        assertThat(statistic(event, "requests")).isZero();
+        assertThat(view(event).number("remaining")).isEqualTo(5);
+        assertThat(placedOf(event)).isEmpty();
+    }
+
+    private JsonNode batch(List<Map<String, Object>> entries) {
+        return post("/entry-batches", null, JSON.writeValueAsString(Map.of("entries", entries)))
+                .body()
+                .get("replies");
+    }
+
+    private static Map<String, Object> batched(EventId event, String token, boolean rehearsal) {
+        return Map.of(
+                "eventId", event.toString(), "token", token, "quantity", 1, "rehearsal", rehearsal);
     }
 
     @Test

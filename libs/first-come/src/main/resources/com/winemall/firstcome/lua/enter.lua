@@ -1,133 +1,221 @@
--- Decides about one arrival.
-local person, reference, request, quantity, ticket, new_ticket, writer =
-    ARGV[1], ARGV[2], ARGV[3], tonumber(ARGV[4]), ARGV[5], ARGV[6], ARGV[7]
+-- Decides about arrivals, in their order. Returns the entries of people who came just before the opening,
+-- and a reply for each arrival.
+local writer, early_max = ARGV[1], tonumber(ARGV[2])
+local FIELDS = { 'person', 'pseudonym', 'reference', 'request', 'quantity', 'ticket', 'new_ticket',
+  -- Only of a pool that opens in waves: this person's limit and opening, and the units that are kept for
+  -- later waves, as 'until:units' in the order of their times.
+  'per_person', 'opens', 'kept' }
 
--- A reply without a result is repeated by the caller, so a request is counted with its result.
-local function answer(...)
-  count('requests')
+-- An arrival this many microseconds before its opening counts at the opening; see docs/admission-log.md.
+local JUST_BEFORE = 1000000
+
+local state, run, per_person_of_pool, has_queue, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
+    POOL, 'state', 'run', 'perPerson', 'line', 'rate', 'opens', 'closes'))
+
+local outdated
+
+-- A reply without a result is repeated by the caller, so a request is counted with its result. People who
+-- came early are counted when they ask for theirs.
+local function answer(arrival, counter, ...)
+  if not arrival.is_early then
+    count('requests')
+    if counter then
+      count(counter)
+    end
+  end
   return { ... }
 end
 
-local state, run, free, per_person, has_queue, rate, opens, closes = unpack(redis.call('HMGET',
-    POOL, 'state', 'run', 'free', 'perPerson', 'line', 'rate', 'opens', 'closes'))
-if not state or state == 'REBUILDING' then
-  return { 'NOT_READY' }
-end
-if state == 'CLOSED' then
-  -- Not counted: the counters of a closed pool are no longer moved to PostgreSQL.
-  return { 'CLOSED' }
-end
-
--- Only of a pool that opens in waves: this person's limit and opening, then the units that are kept for
--- later waves, each number after the time until which it holds.
-local kept = 0
-if ARGV[8] then
-  per_person, opens = ARGV[8], ARGV[9]
-  for i = 10, #ARGV, 2 do
-    if now < tonumber(ARGV[i]) then
-      kept = tonumber(ARGV[i + 1])
-      break
+local function kept_now(arrival)
+  for kept_until, units in string.gmatch(arrival.kept, '(%d+):(%d+)') do
+    if now < tonumber(kept_until) then
+      return tonumber(units)
     end
   end
+  return 0
 end
 
-if closes ~= '' and now >= tonumber(closes) then
-  return answer('CLOSED')
-end
-if now < tonumber(opens) then
-  return answer('NOT_OPEN')
-end
-
--- What the person already has.
-local admission = admission_of(person)
-if admission and (admission.state == 'h' or admission.state == 'w') then
-  return { 'UNWRITTEN' }
-end
-if admission and admission.state == 'W' then
-  count('duplicates')
-  if request ~= '' and request == admission.request and quantity ~= tonumber(admission.quantity) then
-    return answer('KEY_REUSED')
+-- The reply to a person who has an admission already, or had one for this request.
+local function reply_again(arrival, admission, quantity, per_person)
+  local person, request = arrival.person, arrival.request
+  if admission and (admission.state == 'h' or admission.state == 'w') then
+    return { 'UNWRITTEN' }
   end
-  return answer('WAITING', redis.call('ZRANK', QUEUE, person) + 1)
-end
-local before = request ~= '' and redis.call('HGET', ANSWERS, person .. '|' .. request)
-if before then
-  count('duplicates')
-  if quantity ~= tonumber(unpack_admission(before).quantity) then
-    return answer('KEY_REUSED')
+  if admission and admission.state ~= 'S' and redis.call('HDEL', EARLY_ARRIVALS, person) == 1 then
+    -- Decided at the opening, and told now.
+    if admission.state == 'H' then
+      return answer(arrival, nil, 'ADMITTED_EARLY', pack(admission))
+    end
+    return answer(arrival, nil, 'JOINED_EARLY', redis.call('ZRANK', QUEUE, person) + 1)
   end
-  return answer('SAME', before)
-end
-if admission and (admission.state == 'H'
-    or tonumber(admission.sold) + tonumber(admission.quantity) + quantity > tonumber(per_person)) then
-  count('duplicates')
-  return answer('ALREADY', pack(admission))
-end
-if state == 'PAUSED' then
-  return answer('PAUSED')
-end
-if quantity > tonumber(per_person) then
-  return answer('TOO_MANY', per_person)
-end
-
-free = tonumber(free) - kept
-local fits = free >= quantity and redis.call('ZCARD', QUEUE) == 0
--- The queue begins when nothing is kept any more: it is served with all free units.
-if not fits and (has_queue == '0' or kept > 0 or wants_too_much(quantity, free)) then
-  count('soldOut')
-  return answer('SOLD_OUT')
-end
-
-if is_outdated(run) then
-  return { 'NOT_READY' }
+  if admission and admission.state == 'W' then
+    if request ~= '' and request == admission.request and quantity ~= tonumber(admission.quantity) then
+      return answer(arrival, 'duplicates', 'KEY_REUSED')
+    end
+    return answer(arrival, 'duplicates', 'WAITING', redis.call('ZRANK', QUEUE, person) + 1)
+  end
+  local before = request ~= '' and redis.call('HGET', ANSWERS, person .. '|' .. request)
+  if before then
+    if quantity ~= tonumber(unpack_admission(before).quantity) then
+      return answer(arrival, 'duplicates', 'KEY_REUSED')
+    end
+    return answer(arrival, 'duplicates', 'SAME', before)
+  end
+  if admission and (admission.state == 'H'
+      or tonumber(admission.sold) + tonumber(admission.quantity) + quantity > per_person) then
+    return answer(arrival, 'duplicates', 'ALREADY', pack(admission))
+  end
 end
 
 -- The waiting room admits one arrival every 1/rate seconds, and up to `rate` at once after a pause.
--- While others have a slot, a new arrival gets a later one.
-if rate ~= '0' then
-  local between = 1000000 / tonumber(rate)
-  local slot = slot_of(person)
+-- While others have a slot, a new arrival gets a later one. Returns nothing for a person who may go on.
+local function reply_of_waiting_room(arrival)
+  local person, ticket = arrival.person, arrival.ticket
+  local slot = rate ~= '0' and slot_of(person)
   if ticket ~= '' and (not slot or ticket ~= slot.ticket) then
-    return answer('UNKNOWN_TICKET')
+    return answer(arrival, nil, 'UNKNOWN_TICKET')
+  end
+  if rate == '0' then
+    return nil
   end
   if not slot then
-    local due = math.max(number('nextDue'), now - 1000000) + between
+    local due = math.max(number('nextDue'), now - 1000000) + 1000000 / tonumber(rate)
     redis.call('HSET', POOL, 'nextDue', string.format('%.0f', due))
     local too_many = due > now
-    local at = too_many and due + EARLY or number('lastTurn')
+    local at = too_many and due + CALLED_AHEAD or number('lastTurn')
     if at > now then
-      slot = { at = at, ticket = new_ticket }
+      slot = { at = at, ticket = arrival.new_ticket }
       redis.call('HSET', POOL, 'lastTurn', string.format('%.0f', at))
-      redis.call('HSET', ROOM, person, string.format('%.0f|%s', at, new_ticket))
+      redis.call('HSET', ROOM, person, string.format('%.0f|%s', at, arrival.new_ticket))
     end
     if too_many then
       count('queued')
     end
   end
-  if slot and slot.at - now >= EARLY then
-    return answer(queued(slot))
+  if slot and slot.at - now >= CALLED_AHEAD then
+    return answer(arrival, nil, queued(slot))
   end
   if slot and slot.at > now then
     return { 'SOON', math.ceil((slot.at - now) / 1000) }
   end
   redis.call('HDEL', ROOM, person)
-elseif ticket ~= '' then
-  return answer('UNKNOWN_TICKET')
 end
 
-local sold, bought = 0, ''
-if admission then
-  sold, bought = tonumber(admission.sold) + tonumber(admission.quantity), admission.reference
+local function first_early()
+  local first = redis.call('ZRANGE', EARLY, 0, 0, 'WITHSCORES')
+  return first[1] and { pseudonym = first[1], opens = tonumber(first[2]) }
 end
-local arrived = string.format('%.0f', now)
-local newcomer = { state = 'w', ticket = string.format('%.0f', add('tickets', 1)), number = '0',
-  quantity = quantity, sold = sold, arrived = arrived, admitted = '0', reference = reference,
-  bought = bought, request = request }
-if fits then
-  return answer('ADMITTED', admit(writer, person, newcomer))
+
+local next_early = first_early()
+
+local function decide(arrival)
+  local person, quantity = arrival.person, tonumber(arrival.quantity)
+  local in_waves = arrival.opens ~= ''
+  local opens = in_waves and arrival.opens or opens_of_pool
+  local per_person = tonumber(in_waves and arrival.per_person or per_person_of_pool)
+
+  if closes ~= '' and now >= tonumber(closes) then
+    return answer(arrival, nil, 'CLOSED')
+  end
+  local ahead = tonumber(opens) - now
+  if ahead > JUST_BEFORE then
+    return answer(arrival, nil, 'NOT_OPEN')
+  end
+  if ahead > 0 then
+    redis.call('ZADD', EARLY, opens, arrival.pseudonym)
+    redis.call('HSET', EARLY_ARRIVALS, arrival.pseudonym, cjson.encode(arrival))
+    next_early = first_early()
+    return { 'SOON', math.ceil(ahead / 1000) }
+  end
+
+  local admission = admission_of(person)
+  local reply = reply_again(arrival, admission, quantity, per_person)
+  if reply then
+    return reply
+  end
+  if state == 'PAUSED' then
+    return answer(arrival, nil, 'PAUSED')
+  end
+  if quantity > per_person then
+    return answer(arrival, nil, 'TOO_MANY', per_person)
+  end
+
+  local kept = kept_now(arrival)
+  local free = number('free') - kept
+  local fits = free >= quantity and redis.call('ZCARD', QUEUE) == 0
+  -- The queue begins when nothing is kept any more: it is served with all free units.
+  if not fits and (has_queue == '0' or kept > 0 or wants_too_much(quantity, free)) then
+    return answer(arrival, 'soldOut', 'SOLD_OUT')
+  end
+
+  if outdated == nil then
+    outdated = is_outdated(run)
+  end
+  if outdated then
+    return { 'NOT_READY' }
+  end
+  reply = not arrival.is_early and reply_of_waiting_room(arrival)
+  if reply then
+    return reply
+  end
+
+  local sold, bought = 0, ''
+  if admission then
+    sold, bought = tonumber(admission.sold) + tonumber(admission.quantity), admission.reference
+  end
+  local newcomer = { state = 'w', ticket = string.format('%.0f', add('tickets', 1)), number = '0',
+    quantity = quantity, sold = sold, arrived = string.format('%.0f', now), admitted = '0',
+    reference = arrival.reference, bought = bought, request = arrival.request }
+  if fits then
+    return answer(arrival, nil, 'ADMITTED', admit(writer, person, newcomer))
+  end
+  save(person, newcomer)
+  redis.call('ZADD', QUEUE, newcomer.ticket, person)
+  newcomer.position = redis.call('ZCARD', QUEUE)
+  return answer(arrival, 'waiting', 'JOINED', append(writer, 'JOINED', person, newcomer), newcomer.position)
 end
-save(person, newcomer)
-redis.call('ZADD', QUEUE, newcomer.ticket, person)
-newcomer.position = redis.call('ZCARD', QUEUE)
-count('waiting')
-return answer('JOINED', append(writer, 'JOINED', person, newcomer), newcomer.position)
+
+local early_entries = {}
+
+-- Decides about the people who came just before an opening that has come, as of that opening and in the
+-- order of their pseudonyms. Returns false if some are left, to keep the script short.
+local function decide_early()
+  local real_now = now
+  while next_early and next_early.opens <= real_now and early_max > 0 do
+    local arrival = cjson.decode(redis.call('HGET', EARLY_ARRIVALS, next_early.pseudonym))
+    redis.call('ZREM', EARLY, next_early.pseudonym)
+    redis.call('HDEL', EARLY_ARRIVALS, next_early.pseudonym)
+    arrival.is_early, now = true, next_early.opens
+    local reply = decide(arrival)
+    if reply[1] == 'ADMITTED' or reply[1] == 'JOINED' then
+      early_entries[#early_entries + 1] = reply[2]
+      redis.call('HSET', EARLY_ARRIVALS, arrival.person, 'UNTOLD')
+    end
+    if reply[1] == 'JOINED' then
+      count('waiting')
+    end
+    next_early, early_max = first_early(), early_max - 1
+  end
+  now = real_now
+  return not (next_early and next_early.opens <= now)
+end
+
+local replies = {}
+for at = 3, #ARGV, #FIELDS do
+  local arrival = {}
+  for i, name in ipairs(FIELDS) do
+    arrival[name] = ARGV[at + i - 1]
+  end
+  read_clock()
+  local reply
+  if not state or state == 'REBUILDING' then
+    reply = { 'NOT_READY' }
+  elseif state == 'CLOSED' then
+    -- Not counted: the counters of a closed pool are no longer moved to PostgreSQL.
+    reply = { 'CLOSED' }
+  else
+    reply = decide_early() and decide(arrival) or { 'BEHIND' }
+  end
+  replies[#replies + 1] = reply
+end
+return { early_entries, replies }

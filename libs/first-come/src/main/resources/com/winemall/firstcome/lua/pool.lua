@@ -1,8 +1,7 @@
 -- Shared functions. This file precedes each of the other scripts.
 --
 -- All keys of a pool have its id as their hash tag. Every script gets them in this order:
-local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS =
-    KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5], KEYS[6], KEYS[7], KEYS[8]
+local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, EARLY, EARLY_ARRIVALS = unpack(KEYS)
 -- POOL     hash: state, epoch, run, quantity, free, held, sold, withdrawn, …
 -- PEOPLE   hash: person → last admission, as `pack` writes it
 -- QUEUE    sorted set: waiting people by ticket
@@ -11,11 +10,19 @@ local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS =
 -- ANSWERS  hash: 'person|request' → the admission that a repeated request returns
 -- ROOM     hash: person → slot in the waiting room, 'time|ticket'
 -- SECONDS  hash: 'second:code' → counter
+-- EARLY    sorted set: pseudonyms of the people who came just before their opening, by that opening
+-- EARLY_ARRIVALS  hash: pseudonym → the arrival of such a person; once it has a place, person → UNTOLD
 
 local GROUP = 'writers'
 
-local time = redis.call('TIME')
-local second, now = time[1], time[1] * 1000000 + time[2]
+local second, now
+
+local function read_clock()
+  local time = redis.call('TIME')
+  second, now = time[1], time[1] * 1000000 + time[2]
+end
+
+read_clock()
 
 -- Whether Redis was restarted since the pool was built. It may have lost its last second, so the pool has
 -- to be rebuilt.
@@ -82,7 +89,7 @@ end
 -- to travel. So they are called early, by up to a second and the travel time, and wait here for the rest:
 -- that keeps their order.
 local TRAVEL = 200000
-local EARLY = 1000000 + TRAVEL
+local CALLED_AHEAD = 1000000 + TRAVEL
 
 local function slot_of(person)
   local at, ticket = string.match(redis.call('HGET', ROOM, person) or '', '^(%d+)|(.*)$')
@@ -91,7 +98,7 @@ end
 
 -- The reply to a person in the waiting room: position, ticket, seconds until the next request.
 local function queued(slot)
-  local before = math.ceil((slot.at - EARLY - now) * number('rate') / 1000000)
+  local before = math.ceil((slot.at - CALLED_AHEAD - now) * number('rate') / 1000000)
   local seconds = math.floor((slot.at - TRAVEL - now) / 1000000)
   return 'QUEUED', math.max(1, before), slot.ticket, math.max(1, seconds)
 end

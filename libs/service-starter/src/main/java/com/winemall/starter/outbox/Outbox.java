@@ -12,10 +12,12 @@ public class Outbox {
 
     private final OutboxTable table;
     private final OutboxSender sender;
+    private final Rush rush;
 
-    Outbox(OutboxTable table, OutboxSender sender) {
+    Outbox(OutboxTable table, OutboxSender sender, Rush rush) {
         this.table = table;
         this.sender = sender;
+        this.rush = rush;
     }
 
     /// Adds messages to the caller's transaction. They are sent right after its commit, and never
@@ -33,5 +35,16 @@ public class Outbox {
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(Outgoing message) {
         add(List.of(message));
+    }
+
+    /// Like [#add(List)], but during a [Rush] the messages stay in the table until it is over, for
+    /// [Rush#DELAY_MAX] at most. Later messages about the same things may overtake them.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void addAfterRush(List<Outgoing> messages) {
+        if (rush.isOn() && !messages.isEmpty()) {
+            table.insertUnleased(messages);
+        } else {
+            add(messages);
+        }
     }
 }

@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Import;
 
 /// Provides the [Outbox].
 @AutoConfiguration(after = MessagingAutoConfiguration.class)
-@Import({Outbox.class, OutboxSender.class, OutboxSweeper.class, OutboxTable.class})
+@Import({Outbox.class, OutboxSender.class, OutboxSweeper.class, OutboxTable.class, Rush.class})
 public class OutboxAutoConfiguration {
 
     @Bean

@@ -29,6 +29,7 @@ final class OutboxSender extends Worker {
     private final OutboxTable table;
     private final MessagePublisher publisher;
     private final OutboxLimits limits;
+    private final Rush rush;
     private final BlockingQueue<OutboxRow> committed;
 
     /// Used by the sender's thread only.
@@ -36,11 +37,12 @@ final class OutboxSender extends Worker {
 
     private long lastDeletion = System.nanoTime();
 
-    OutboxSender(OutboxTable table, MessagePublisher publisher, OutboxLimits limits) {
+    OutboxSender(OutboxTable table, MessagePublisher publisher, OutboxLimits limits, Rush rush) {
         super("outbox");
         this.table = table;
         this.publisher = publisher;
         this.limits = limits;
+        this.rush = rush;
         this.committed = new ArrayBlockingQueue<>(limits.queueMax());
     }
 
@@ -50,15 +52,17 @@ final class OutboxSender extends Worker {
         rows.forEach(committed::offer);
     }
 
-    /// Sends rows whose lease has expired, after a crash or an outage.
+    /// Sends rows whose lease has expired, after a crash, an outage or a [Rush].
     ///
     /// @return how many rows were sent
     int sweep() {
-        var rows = table.leaseAbandoned(limits.batchMax());
+        var rows =
+                table.leaseAbandoned(
+                        limits.batchMax(), rush.isOn() ? Rush.DELAY_MAX : Duration.ZERO);
         if (!rows.isEmpty()) {
             log.atInfo()
                     .addKeyValue("rows", rows.size())
-                    .log("sending messages whose lease expired");
+                    .log("sending messages that waited in the outbox");
             send(rows, table::delete);
         }
         return rows.size();

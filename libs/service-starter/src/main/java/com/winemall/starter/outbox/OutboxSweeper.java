@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/// Sends messages that a crash or an outage left in the outbox, and measures how many wait.
+/// Sends messages that a crash, an outage or a [Rush] left in the outbox, and measures how many
+/// wait.
 class OutboxSweeper {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweeper.class);

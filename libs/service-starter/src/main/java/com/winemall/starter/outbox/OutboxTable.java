@@ -38,6 +38,15 @@ final class OutboxTable {
 
     /// Stores messages, leased to this process, which sends them after the commit.
     List<OutboxRow> insert(List<Outgoing> messages) {
+        return insert(messages, limits.lease());
+    }
+
+    /// Stores messages for the next sweep of any instance.
+    void insertUnleased(List<Outgoing> messages) {
+        insert(messages, Duration.ZERO);
+    }
+
+    private List<OutboxRow> insert(List<Outgoing> messages, Duration lease) {
         var now = clock.instant();
         var records = messages.stream().map(message -> codec.encode(message, now)).toList();
         Map<String, Long> rowIds = new HashMap<>();
@@ -50,7 +59,7 @@ final class OutboxTable {
                                     :traceparents::text[], :payloads::bytea[])
                         returning id, message_id
                         """)
-                .param("lease", limits.lease().toMillis())
+                .param("lease", lease.toMillis())
                 .param("ids", texts(messages, Outgoing::id))
                 .param("topics", texts(messages, Outgoing::topic))
                 .param("keys", texts(records, ProducerRecord::key))
@@ -76,7 +85,9 @@ final class OutboxTable {
 
     /// Leases rows whose lease has expired. Counts the attempt before it is made, so that a message
     /// that kills its sender is not tried forever.
-    List<OutboxRow> leaseAbandoned(int rowsMax) {
+    ///
+    /// @param ageMin younger rows are left
+    List<OutboxRow> leaseAbandoned(int rowsMax, Duration ageMin) {
         return jdbc.sql(
                         """
                         update outbox
@@ -85,6 +96,7 @@ final class OutboxTable {
                         where id in (select id
                                      from outbox
                                      where leased_until <= now()
+                                       and created_at <= now() - :age * interval '1 millisecond'
                                        and attempts < :attemptsMax
                                      order by id
                                      limit :rowsMax
@@ -94,6 +106,7 @@ final class OutboxTable {
                         """)
                 .param("lease", limits.lease().toMillis())
                 .param("attemptsMax", limits.attemptsMax())
+                .param("age", ageMin.toMillis())
                 .param("rowsMax", rowsMax)
                 .query(this::row)
                 .list();

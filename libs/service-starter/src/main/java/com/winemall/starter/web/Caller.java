@@ -4,7 +4,13 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.security.oauth2.jwt.Jwt;
 
 /// The authenticated caller, from the access token. A parameter of controller methods.
 ///
@@ -43,5 +49,39 @@ public record Caller(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "Open the link in the mail that we sent you, then refresh your access token");
         }
+    }
+
+    /// @param token verified
+    public static Caller of(Jwt token) {
+        var subject = Objects.requireNonNull(token.getSubject(), "access token without a subject");
+        var name = token.getClaimAsString("name");
+        return new Caller(
+                new CustomerId(UUID.fromString(subject)),
+                name == null ? subject : name,
+                rolesOf(token),
+                // Only the tokens of members who have yet to confirm have this claim.
+                !Boolean.FALSE.equals(token.getClaimAsBoolean("email_verified")),
+                Boolean.TRUE.equals(token.getClaimAsBoolean("adult")),
+                gradeOf(token),
+                new AccountPeriod(
+                        token.getClaimAsInstant(AccountPeriod.FROM),
+                        token.getClaimAsInstant(AccountPeriod.UNTIL)));
+    }
+
+    /// Like a role, it may be newer than this service.
+    private static Grade gradeOf(Jwt token) {
+        var name = token.getClaimAsString(Grade.CLAIM);
+        return Stream.of(Grade.values())
+                .filter(grade -> grade.name().equals(name))
+                .findFirst()
+                .orElse(Grade.STANDARD);
+    }
+
+    /// A newer user-service may issue roles that this service does not know.
+    private static Set<Role> rolesOf(Jwt token) {
+        var names = Objects.requireNonNullElse(token.getClaimAsStringList("roles"), List.of());
+        return Stream.of(Role.values())
+                .filter(role -> names.contains(role.name()))
+                .collect(Collectors.toSet());
     }
 }

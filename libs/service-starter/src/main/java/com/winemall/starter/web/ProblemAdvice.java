@@ -52,8 +52,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<Object> refused(ProblemException refused, HttpServletRequest request) {
-        var document = document(refused.problem(), refused.detail(), request);
-        refused.members().forEach(document::setProperty);
+        var document = refused.document(request.getRequestURI());
         var headers = new HttpHeaders();
         if (refused instanceof RetryLater later) {
             headers.set(HttpHeaders.RETRY_AFTER, Long.toString(later.seconds()));

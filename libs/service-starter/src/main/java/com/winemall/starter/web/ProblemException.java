@@ -3,6 +3,7 @@ package com.winemall.starter.web;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.springframework.http.ProblemDetail;
 
 /// Answers the request with a problem document. For controllers; the domain returns refusals as
 /// values.
@@ -21,7 +22,8 @@ public class ProblemException extends RuntimeException {
 
     /// @param members further members of the problem document
     public ProblemException(Problem problem, String detail, Map<String, Object> members) {
-        super(detail);
+        // An answer, not a fault: a crowd gets thousands, and their stack traces are never read.
+        super(detail, null, false, false);
         this.problem = problem;
         this.detail = detail;
         this.members = new LinkedHashMap<>(members);
@@ -38,6 +40,13 @@ public class ProblemException extends RuntimeException {
                 CommonProblem.INVALID_REQUEST,
                 "Correct the fields listed in errors",
                 Map.of("errors", fields));
+    }
+
+    /// @param path of the request
+    public ProblemDetail document(String path) {
+        var document = ProblemAnswers.document(problem, detail, path);
+        members.forEach(document::setProperty);
+        return document;
     }
 
     public Problem problem() {

@@ -39,7 +39,7 @@ final class StrictStrings implements JsonMapperBuilderCustomizer {
         @Override
         public String deserialize(JsonParser parser, DeserializationContext context) {
             var text = super.deserialize(parser, context);
-            if (text.codePoints().anyMatch(StorableStrings::isNotStorable)) {
+            if (!isStorable(text)) {
                 throw context.weirdStringException(
                         text, String.class, "contains U+0000 or an unpaired surrogate");
             }
@@ -47,8 +47,17 @@ final class StrictStrings implements JsonMapperBuilderCustomizer {
         }
 
         /// A valid surrogate pair is one code point, so any surrogate left is unpaired.
-        private static boolean isNotStorable(int codePoint) {
-            return codePoint == 0 || Character.getType(codePoint) == Character.SURROGATE;
+        private static boolean isStorable(String text) {
+            for (int i = 0; i < text.length(); ) {
+                int codePoint = text.codePointAt(i);
+                if (codePoint == 0
+                        || (codePoint >= Character.MIN_SURROGATE
+                                && codePoint <= Character.MAX_SURROGATE)) {
+                    return false;
+                }
+                i += Character.charCount(codePoint);
+            }
+            return true;
         }
     }
 }

@@ -61,6 +61,7 @@ class OutboxOutageIT {
     private static final int BATCH_MAX = 20;
     private static final String TOPIC = Topics.USER_EVENTS.name();
 
+    private final Rush rush = new Rush();
     private final int port = FreePorts.one();
     private final HikariDataSource database = freshDatabase();
     private final JdbcClient jdbc = JdbcClient.create(database);
@@ -98,12 +99,38 @@ class OutboxOutageIT {
     }
 
     @Test
+    void what_follows_from_a_rush_waits_for_its_end_but_not_for_ever(@TempDir Path logs) {
+        var table = table(limits(100, 100));
+        var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
+        var outbox = new Outbox(table, sender, rush);
+        var messages = messages(2);
+        try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
+            createTopic();
+            rush.goesOn();
+            transaction.executeWithoutResult(_ -> outbox.addAfterRush(messages));
+            jdbc.sql(
+                            "update outbox set created_at = now() - interval '46 s' where message_id = :id")
+                    .param("id", messages.getFirst().id())
+                    .update();
+
+            rush.goesOn();
+            assertThat(sender.sweep()).as("the one that has waited too long").isOne();
+            await().atMost(TIMEOUT).until(() -> !rush.isOn());
+            assertThat(sender.sweep()).isOne();
+
+            assertThat(idsOnTheTopic())
+                    .containsExactlyInAnyOrderElementsOf(
+                            messages.stream().map(Outgoing::id).toList());
+        }
+    }
+
+    @Test
     void messages_wait_during_a_kafka_outage(@TempDir Path logs) {
         var table = table(limits(100, 100));
-        var sender = new OutboxSender(table, publisher, limits(100, 100));
+        var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
         sender.start();
 
-        var id = add(new Outbox(table, sender), 1).getFirst();
+        var id = add(new Outbox(table, sender, rush), 1).getFirst();
 
         await().atMost(TIMEOUT)
                 .until(() -> lastErrors(), errors -> errors.contains("TimeoutException"));
@@ -128,10 +155,10 @@ class OutboxOutageIT {
     void a_row_is_parked_after_too_many_attempts() {
         var limits = limits(100, 2);
         var table = table(limits);
-        var sender = new OutboxSender(table, publisher, limits);
+        var sender = new OutboxSender(table, publisher, limits, rush);
         var meters = new SimpleMeterRegistry();
         var sweeper = new OutboxSweeper(table, sender, limits, meters);
-        add(new Outbox(table, sender), 3);
+        add(new Outbox(table, sender, rush), 3);
 
         sweeper.sweep();
         assertThat(meters.get("winemall.outbox.waiting").gauge().value()).isEqualTo(3);
@@ -157,9 +184,9 @@ class OutboxOutageIT {
             createTopic();
             var limits = limits(10, 100);
             var table = table(limits);
-            var sender = new OutboxSender(table, publisher, limits);
+            var sender = new OutboxSender(table, publisher, limits, rush);
 
-            var ids = add(new Outbox(table, sender), 50);
+            var ids = add(new Outbox(table, sender, rush), 50);
             sender.start();
 
             await().atMost(TIMEOUT)
@@ -181,8 +208,8 @@ class OutboxOutageIT {
         try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
             createTopic();
             var table = table(limits(100, 100));
-            var sender = new OutboxSender(table, publisher, limits(100, 100));
-            var outbox = new Outbox(table, sender);
+            var sender = new OutboxSender(table, publisher, limits(100, 100), rush);
+            var outbox = new Outbox(table, sender, rush);
 
             var before = add(outbox, 2);
             transaction.executeWithoutResult(_ -> outbox.add(toNowhere()));
@@ -204,8 +231,8 @@ class OutboxOutageIT {
     void stopping_during_a_kafka_outage_keeps_the_rows() {
         var limits = limits(2000, 100);
         var table = table(limits);
-        var sender = new OutboxSender(table, publisher, limits);
-        add(new Outbox(table, sender), 1000);
+        var sender = new OutboxSender(table, publisher, limits, rush);
+        add(new Outbox(table, sender, rush), 1000);
         sender.start();
         await().atMost(TIMEOUT).until(() -> !lastErrors().isEmpty());
 
@@ -223,18 +250,19 @@ class OutboxOutageIT {
                 null);
     }
 
+    private static List<Outgoing> messages(int count) {
+        return Stream.generate(() ->
+                        Outgoing.to(
+                                Topics.USER_EVENTS,
+                                UUID.randomUUID().toString(),
+                                new CustomerLeft(
+                                        new CustomerId(UUID.randomUUID()), 1, Instant.EPOCH)))
+                .limit(count)
+                .toList();
+    }
+
     private List<String> add(Outbox outbox, int count) {
-        var messages =
-                Stream.generate(() ->
-                                Outgoing.to(
-                                        Topics.USER_EVENTS,
-                                        UUID.randomUUID().toString(),
-                                        new CustomerLeft(
-                                                new CustomerId(UUID.randomUUID()),
-                                                1,
-                                                Instant.EPOCH)))
-                        .limit(count)
-                        .toList();
+        var messages = messages(count);
         transaction.executeWithoutResult(_ -> outbox.add(messages));
         return messages.stream().map(Outgoing::id).toList();
     }

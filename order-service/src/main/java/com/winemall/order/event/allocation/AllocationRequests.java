@@ -2,6 +2,7 @@ package com.winemall.order.event.allocation;
 
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.event.AgeSettings;
 import com.winemall.order.event.SaleEvents;
 import com.winemall.order.event.web.EventProblem;
 import com.winemall.starter.web.Caller;
@@ -17,8 +18,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
 
 /// What the controllers of `/api/events` do if the id is that of an allocation. All methods throw a
@@ -230,7 +229,4 @@ public class AllocationRequests {
     /// @param orderId the last one that was placed for it
     public record AllocationWish(
             int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {}
-
-    @ConfigurationProperties("winemall.shop")
-    record AgeSettings(@DefaultValue("OFF") AdultsOnly adultCheck) {}
 }

@@ -1,9 +1,6 @@
 package com.winemall.order.event.web;
 
 import com.winemall.contracts.EventId;
-import com.winemall.contracts.OrderId;
-import com.winemall.firstcome.Admission;
-import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.AdmissionStatus;
@@ -16,19 +13,15 @@ import com.winemall.order.event.allocation.AllocationRequests;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.Grade;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
 import java.net.URI;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -41,16 +34,15 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
+/// Entries one at a time. Those of a crowd come together, to [EntryBatchController].
 @RestController
 @RequestMapping("/api/events/{id}/entries")
 class EntryController {
 
-    private static final String TRY_AGAIN = "Please try again in a moment";
-
     private final EnterEventHandler entering;
     private final EventCache cache;
     private final AdmissionService admissions;
-    private final AdmissionReceipts receipts;
+    private final EntryAnswers answers;
     private final Idempotency idempotency;
     private final AllocationRequests allocations;
     private final Closures closures;
@@ -59,7 +51,7 @@ class EntryController {
             EnterEventHandler entering,
             EventCache cache,
             AdmissionService admissions,
-            AdmissionReceipts receipts,
+            EntryAnswers answers,
             Idempotency idempotency,
             AllocationRequests allocations,
             Closures closures) {
@@ -67,7 +59,7 @@ class EntryController {
         this.entering = entering;
         this.cache = cache;
         this.admissions = admissions;
-        this.receipts = receipts;
+        this.answers = answers;
         this.idempotency = idempotency;
         this.allocations = allocations;
     }
@@ -105,64 +97,12 @@ class EntryController {
                         key == null ? null : key.value(),
                         ticket);
         return entering.handle(entry)
-                .map(answer -> answer(event, answer, caller.grade()))
+                .map(answer -> answers.of(event, answer, caller.grade()))
                 .orElseThrow(() ->
                         new ProblemException(
                                 EventProblem.INELIGIBLE,
                                 "You are not eligible for this event, or another account of yours"
                                         + " is"));
-    }
-
-    private ResponseEntity<EntryView> answer(SaleEvent event, AdmissionResult answer, Grade grade) {
-        return switch (answer) {
-            case AdmissionResult.Admitted(var admission, _) ->
-                    ResponseEntity.created(URI.create("/api/orders/" + admission.reference()))
-                            .body(admitted(admission));
-            case AdmissionResult.Waiting(var position, _) ->
-                    ResponseEntity.accepted().body(EntryView.waiting(position));
-            case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) -> {
-                var view = EntryView.queued(position, ticket, wait);
-                yield ResponseEntity.accepted()
-                        .header(HttpHeaders.RETRY_AFTER, String.valueOf(view.retryAfter()))
-                        .body(view);
-            }
-            case AdmissionResult.AlreadyIn(var admission) ->
-                    throw new ProblemException(
-                            EventProblem.ALREADY_ENTERED,
-                            "The limit is %d per customer"
-                                    .formatted(event.waves().perCustomer(grade)),
-                            Map.of("orderId", admission.reference()));
-            case AdmissionResult.SoldOut _ ->
-                    throw new ProblemException(
-                            EventProblem.SOLD_OUT,
-                            "Unpaid units become available again; try again later");
-            case AdmissionResult.NotOpen _ -> {
-                var opensAt = event.waves().opensTo(grade);
-                throw new ProblemException(
-                        EventProblem.EVENT_NOT_OPEN,
-                        "The event opens to you at " + opensAt,
-                        Map.of("startsAt", opensAt));
-            }
-            case AdmissionResult.Paused _ ->
-                    throw new ProblemException(
-                            EventProblem.EVENT_NOT_OPEN, "The event is paused; try again later");
-            case AdmissionResult.Closed _ ->
-                    throw new ProblemException(
-                            EventProblem.EVENT_CLOSED,
-                            "The event ended at " + event.plan().endsAt());
-            case AdmissionResult.TooMany(var perPerson) ->
-                    throw ProblemException.invalid("quantity", "must be at most " + perPerson);
-            case AdmissionResult.KeyReused _ ->
-                    throw new ProblemException(
-                            CommonProblem.IDEMPOTENCY_KEY_REUSED,
-                            "Use a new key for another request");
-            case AdmissionResult.UnknownTicket _ ->
-                    throw new ProblemException(
-                            EventProblem.INVALID_TICKET,
-                            "Send the last ticket that you received, or none");
-            case AdmissionResult.NotReady _, AdmissionResult.Refused _ ->
-                    throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, TRY_AGAIN);
-        };
     }
 
     /// Leaves the queue or the waiting room, or declines the share of an allocation.
@@ -180,8 +120,7 @@ class EntryController {
                     throw new ProblemException(
                             EventProblem.NOT_IN_QUEUE,
                             "If you were admitted in the meantime, cancel the order instead");
-            case NOT_READY ->
-                    throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, TRY_AGAIN);
+            case NOT_READY -> throw EntryAnswers.notReady();
         }
     }
 
@@ -207,7 +146,7 @@ class EntryController {
         }
         find(id);
         return switch (admissions.status(id, caller.id().value())) {
-            case AdmissionResult.Admitted(var admission, _) -> admitted(admission);
+            case AdmissionResult.Admitted(var admission, _) -> answers.admitted(admission);
 
             case AdmissionResult.Waiting(var position, _) -> EntryView.waiting(position);
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
@@ -216,16 +155,8 @@ class EntryController {
                     throw new ProblemException(
                             EventProblem.ENTRY_NOT_FOUND,
                             "Your entry does not exist, or has ended");
-            case AdmissionResult.NotReady _ ->
-                    throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, TRY_AGAIN);
+            case AdmissionResult.NotReady _ -> throw EntryAnswers.notReady();
         };
-    }
-
-    private EntryView admitted(Admission admission) {
-        return EntryView.admitted(
-                new OrderId(admission.reference()),
-                Objects.requireNonNull(admission.number()),
-                receipts.receipt(admission));
     }
 
     /// @param quantity 1 if absent
