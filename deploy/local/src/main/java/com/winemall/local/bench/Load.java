@@ -61,7 +61,7 @@ public record Load(int clients, int perSecond) {
         return Math.round(call * 1e9 / perSecond);
     }
 
-    private static void awaitMoment(long moment) {
+    static void awaitMoment(long moment) {
         for (long left = moment - System.nanoTime(); left > 0; left = moment - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }

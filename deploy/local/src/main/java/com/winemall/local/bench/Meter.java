@@ -51,7 +51,7 @@ final class Meter {
         out.printf(
                 """
                   %s
-                    %-18s %8.0f a second (%d, %d wrong)
+                    %-18s %8.0f a second (%d in %.1f s, %d wrong)
                     call to outcome    %8.1f ms p50, %.1f ms p99
                     CPU, the mall      %8.2f s per 1,000
                     CPU, generator     %8.2f s per 1,000
@@ -62,6 +62,7 @@ final class Meter {
                 done,
                 result.perSecond(),
                 result.right(),
+                result.took().toMillis() / 1000.0,
                 result.wrong(),
                 result.millisAt(50),
                 result.millisAt(99),

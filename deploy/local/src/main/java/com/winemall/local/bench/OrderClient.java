@@ -32,7 +32,7 @@ final class OrderClient implements AutoCloseable {
     private static final String ID = "{\"id\":\"";
 
     private static final int ID_LENGTH = 36;
-    private static final String NOT_NOW = "SERVICE_UNAVAILABLE";
+
     private static final String PAYMENT = "{\"method\":\"CARD\",\"token\":\"tok_ok\"}";
 
     private final URI gateway;
@@ -66,21 +66,6 @@ final class OrderClient implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of(answer.body().substring(ID.length(), ID.length() + ID_LENGTH));
-    }
-
-    /// Enters a sale event, and repeats the request while the answer is 503.
-    ///
-    /// @return the outcome, or the code of the problem
-    String enter(Customer customer, String event) {
-        var entries = gateway.resolve("/api/events/" + event + "/entries");
-        var entry = post(entries, customer, "{}").header("Idempotency-Key", event).build();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        var outcome = send(entry).outcome();
-        while (outcome.equals(NOT_NOW) && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-            outcome = send(entry).outcome();
-        }
-        return outcome;
     }
 
     /// Pays an order.
@@ -144,15 +129,8 @@ final class OrderClient implements AutoCloseable {
     /// @param body the error, if there was no answer
     private record Answer(int status, String body) {
 
-        private static final Pattern OUTCOME =
-                Pattern.compile("\"(?:outcome|code)\":\"([A-Z_]+)\"");
         private static final Pattern WORDS =
                 Pattern.compile("\"(?:status|code|orderStatus)\":\"([A-Z_]+)\"");
-
-        String outcome() {
-            var outcome = OUTCOME.matcher(body);
-            return outcome.find() ? outcome.group(1) : inShort();
-        }
 
         boolean isOrder() {
             return body.startsWith(ID);

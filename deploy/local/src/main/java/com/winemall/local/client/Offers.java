@@ -64,15 +64,24 @@ public final class Offers {
     /// @param more further fields of the request
     /// @return its id
     public String event(String name, String wine, int units, Map<String, Object> more) {
+        var id = plannedEvent(name, wine, units, Instant.now(), more);
+        mall.post("/api/events/" + id + "/open", admin, Map.of()).expect(200);
+        return id;
+    }
+
+    /// Plans a sale event that opens by itself.
+    ///
+    /// @param more further fields of the request
+    /// @return its id
+    public String plannedEvent(
+            String name, String wine, int units, Instant start, Map<String, Object> more) {
         Map<String, Object> event = new HashMap<>(more);
         event.put("name", name + " " + Instant.now());
         event.put("productId", wine);
         event.put("quantity", units);
-        event.put("startsAt", Instant.now().toString());
-        event.put("endsAt", Instant.now().plus(EVENT_LENGTH).toString());
-        var id = create("/api/events", event);
-        mall.post("/api/events/" + id + "/open", admin, Map.of()).expect(200);
-        return id;
+        event.put("startsAt", start.toString());
+        event.put("endsAt", start.plus(EVENT_LENGTH).toString());
+        return create("/api/events", event);
     }
 
     /// Starts a campaign.

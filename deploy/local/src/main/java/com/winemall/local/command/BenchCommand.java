@@ -4,6 +4,8 @@ import com.winemall.local.bench.Bench;
 import com.winemall.local.bench.Load;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Ledger;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,13 +51,24 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--orders", description = "Orders of each kind (default: ${DEFAULT-VALUE}).")
     int orders = 20_000;
 
+    @Option(
+            names = "--people",
+            description = "For rush: so many come at once, each on their own connection.")
+    int people;
+
+    @Option(
+            names = "--lead",
+            description =
+                    "For rush: seconds from planning the event to its start (default: ${DEFAULT-VALUE}).")
+    int lead = 60;
+
     @Spec CommandSpec spec;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         var context = Context.current();
         // With a rate, enough clients to keep it.
-        var load = new Load(rate == 0 ? clients : Math.max(clients, 2 * rate), rate);
+        var load = new Load(people > 0 ? people : Math.max(clients, 2 * rate), rate);
         var bench =
                 new Bench(
                         context.parts(),
@@ -69,7 +82,10 @@ public final class BenchCommand implements Callable<Integer> {
                 switch (what) {
                     case ORDERS -> bench.orders(warmup, orders);
                     case PAYMENTS -> bench.payments(warmup, orders);
-                    case RUSH -> bench.rush(orders);
+                    case RUSH ->
+                            people > 0
+                                    ? bench.crowd(people, Duration.ofSeconds(lead))
+                                    : bench.rush(orders, Duration.ofSeconds(lead));
                 };
         return allRight ? 0 : 1;
     }
