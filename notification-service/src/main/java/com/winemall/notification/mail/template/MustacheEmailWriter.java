@@ -78,7 +78,13 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                         ? links.to(mail.customer(), restock.productId())
                         : null;
         var context =
-                new Context(nameWithoutLink(recipient.name()), shop, merchant, law, unsubscribe);
+                new Context(
+                        nameWithoutLink(recipient.name()),
+                        recipient.address(),
+                        shop,
+                        merchant,
+                        law,
+                        unsubscribe);
         var template = Objects.requireNonNull(templates.get(recipient.language())).of(mail.kind());
         var subject = render(template.subject(), content, context);
         return new Email(
@@ -99,7 +105,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         return render(
                 Objects.requireNonNull(templates.get(language)).of(kind).text(),
                 json.treeToValue(masked, kind.contentType()),
-                new Context(nameWithoutLink(name), shop, merchant, law, null));
+                new Context(nameWithoutLink(name), null, shop, merchant, law, null));
     }
 
     /// Null if mail programs could turn the name into a link: people choose their names themselves,
@@ -116,8 +122,10 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         return text.toString();
     }
 
+    /// @param sentTo null when a mail is read in the shop
     private record Context(
             @Nullable String addressee,
+            @Nullable String sentTo,
             URI shop,
             Merchant merchant,
             ConsumerLaw law,

@@ -612,9 +612,11 @@ class MustacheEmailWriterTest {
         for (var staff : List.of(KOREAN_STAFF, ENGLISH_STAFF)) {
             assertThat(writer.write(claimed(invitation, staff)).text())
                     .contains("https://shop.winemall.test/staff-invitation?token=one-time_token\n")
-                    .contains("https://shop.winemall.test/forgot\n");
+                    .contains("https://shop.winemall.test/forgot\n")
+                    .contains(staff.address());
             assertThat(writer.write(claimed(confirmation, staff)).text())
-                    .contains("https://shop.winemall.test/confirm?token=one-time_token\n");
+                    .contains("https://shop.winemall.test/confirm?token=one-time_token\n")
+                    .contains(staff.address());
             assertThat(writer.write(claimed(reset, staff)).text())
                     .contains("https://shop.winemall.test/reset?token=one-time_token\n");
             assertThat(
