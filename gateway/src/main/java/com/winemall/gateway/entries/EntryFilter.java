@@ -3,10 +3,10 @@ package com.winemall.gateway.entries;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR;
 
+import com.winemall.gateway.authentication.AccessToken;
 import com.winemall.gateway.problem.ProblemWriter;
 import com.winemall.gateway.ratelimit.RateLimiter;
 import com.winemall.gateway.routing.RequestBodyFilter;
-import com.winemall.gateway.tracing.RequestTrace;
 import com.winemall.tokens.RehearsalToken;
 import java.util.Optional;
 import org.springframework.cloud.gateway.route.Route;
@@ -41,6 +41,8 @@ class EntryFilter implements WebFilter {
 
     private static final Route REHEARSAL = route("rehearsal");
 
+    private static final int BODY_BYTES_MAX = 256;
+
     private final EntryQueue queue;
     private final RequestBodyFilter bodies;
     private final RehearsalToken rehearsal;
@@ -60,10 +62,17 @@ class EntryFilter implements WebFilter {
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         var request = exchange.getRequest();
-        if (!request.getMethod().equals(HttpMethod.POST) || !isForEntries(request)) {
+        if (!request.getMethod().equals(HttpMethod.POST)
+                || !isForEntries(request)
+                || AccessToken.of(request) == null) {
             return chain.filter(exchange);
         }
         exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, ROUTE);
+        if (!hasShortBody(request.getHeaders())) {
+            // Unread, so that the queue takes little memory.
+            return Mono.fromFuture(queue.add(request, Optional.empty()))
+                    .flatMap(outcome -> respond(exchange, chain, outcome));
+        }
         return bodies.read(
                 exchange,
                 (complete, body) ->
@@ -73,6 +82,11 @@ class EntryFilter implements WebFilter {
 
     private static Route route(String id) {
         return Route.async().id(id).uri("http://order-service").predicate(_ -> true).build();
+    }
+
+    private static boolean hasShortBody(HttpHeaders headers) {
+        return headers.getContentLength() <= BODY_BYTES_MAX
+                && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
     }
 
     /// Routes also match with a slash at the end.
@@ -85,9 +99,6 @@ class EntryFilter implements WebFilter {
         var entry = Entry.of(exchange.getRequest(), body, rehearsal);
         if (entry.filter(Entry::rehearsal).isPresent()) {
             exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, REHEARSAL);
-        } else if (Boolean.TRUE.equals(RequestTrace.of(exchange).context().sampled())) {
-            // It goes alone, so that its trace goes on in the services.
-            entry = Optional.empty();
         }
         return Mono.fromFuture(queue.add(exchange.getRequest(), entry));
     }

@@ -27,7 +27,7 @@ class EntryQueue {
     private static final Logger log = LoggerFactory.getLogger(EntryQueue.class);
 
     private static final int BATCH_MAX = 150;
-    private static final int WAITING_MAX = 50_000;
+    private static final int WAITING_MAX = 20_000;
 
     /// After so many batches an entry goes alone, and order-service waits as long as it is worth
     /// it.
@@ -86,7 +86,7 @@ class EntryQueue {
         try {
             var outcomes = batches.send(batch).iterator();
             batch.forEach(waiting -> finish(waiting, outcomes.next()));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // Behind a service that hangs, the others would each wait for a timeout of their own.
             if (System.nanoTime() - began >= batches.timeout().toNanos()) {
                 queue.drainTo(batch);

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
@@ -134,7 +135,7 @@ public class AdmissionService {
             scripts.rebuild(pool, 0, 0);
             scripts.finish(pool);
             var entered = scripts.enter(poolId, arrivals, this::newTicket);
-            scripts.stored(poolId, entered.entries());
+            scripts.stored(poolId, entered.entries(), Set.of());
             var replies = entered.replies().iterator();
             return arrivals.stream()
                     .map(it -> attempt(replies.next(), it.person(), Map.of()))

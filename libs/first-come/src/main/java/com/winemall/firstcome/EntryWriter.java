@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -89,19 +90,19 @@ class EntryWriter implements CommitOwner {
         var batch = new Batch(entries);
         entries.forEach(batch::decide);
         batch.store();
-        AfterCommit.run(() -> acknowledge(entries));
+        AfterCommit.run(() -> acknowledge(entries, batch.refusals.keySet()));
         return requests.stream()
                 .map(request -> request.stream().map(batch::refusal).toList())
                 .toList();
     }
 
     /// If this fails, the entries are taken over later and found to be stored.
-    private void acknowledge(List<Entry> entries) {
+    private void acknowledge(List<Entry> entries, Set<String> refused) {
         entries.stream()
                 .collect(Collectors.groupingBy(Entry::poolId))
                 .forEach((poolId, ofPool) -> {
                     try {
-                        scripts.stored(poolId, ofPool);
+                        scripts.stored(poolId, ofPool, refused);
                     } catch (DataAccessException e) {
                         log.atWarn()
                                 .addKeyValue("pool", poolId)

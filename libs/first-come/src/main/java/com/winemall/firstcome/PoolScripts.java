@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -100,14 +101,19 @@ class PoolScripts {
     }
 
     /// PostgreSQL has stored these entries.
-    void stored(UUID poolId, List<Entry> entries) {
+    ///
+    /// @param refused ids of entries. Such an admission is never confirmed to a repeated request:
+    ///   it counts as not stored until it has ended in Redis, too.
+    void stored(UUID poolId, List<Entry> entries, Set<String> refused) {
         List<Object> arguments = new ArrayList<>();
         for (var entry : entries) {
             switch (entry) {
                 case Entry.Changed changed ->
                         arguments.addAll(
                                 List.of(
-                                        changed.admission().person(),
+                                        changed.units() > 0 && refused.contains(changed.id())
+                                                ? ""
+                                                : changed.admission().person(),
                                         changed.admission().ticket(),
                                         changed.units(),
                                         changed.id()));

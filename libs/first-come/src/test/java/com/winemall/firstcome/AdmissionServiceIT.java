@@ -296,6 +296,19 @@ class AdmissionServiceIT {
     }
 
     @Test
+    void an_admission_that_the_owner_refused_is_not_confirmed_to_a_double_click() {
+        var pool = open(terms(5));
+        var click = arrival(UUID.randomUUID(), "click", 1);
+        owner.unwelcome.add(click.person());
+
+        assertThat(service.attempt(pool, List.of(click, click)))
+                .noneMatch(it -> it instanceof Attempt.Decided(AdmissionResult.Admitted _));
+
+        await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 5);
+        assertNoDrift(pool);
+    }
+
+    @Test
     void people_who_leave_the_queue_are_skipped() {
         var pool = open(withQueue(1));
         var first = admissions(enter(pool, people(1))).getFirst();

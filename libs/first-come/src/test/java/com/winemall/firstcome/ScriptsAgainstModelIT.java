@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -206,9 +207,9 @@ class ScriptsAgainstModelIT {
             unwritten.subList(0, count).clear();
             note("written " + written.size());
 
-            scripts.stored(poolId, written);
+            scripts.stored(poolId, written, Set.of());
             // A repetition changes nothing.
-            scripts.stored(poolId, written);
+            scripts.stored(poolId, written, Set.of());
 
             for (var entry : written) {
                 if (entry instanceof Changed changed && changed.change() != Change.LEFT) {

@@ -41,7 +41,8 @@ local function reply_again(arrival, admission, quantity, per_person)
   if admission and (admission.state == 'h' or admission.state == 'w') then
     return { 'UNWRITTEN' }
   end
-  if admission and admission.state ~= 'S' and redis.call('HDEL', EARLY_ARRIVALS, person) == 1 then
+  if admission and admission.state ~= 'S' and request == admission.request
+      and quantity == tonumber(admission.quantity) and redis.call('HDEL', EARLY_ARRIVALS, person) == 1 then
     -- Decided at the opening, and told now.
     if admission.state == 'H' then
       return answer(arrival, nil, 'ADMITTED_EARLY', pack(admission))
@@ -122,8 +123,8 @@ local function decide(arrival)
     return answer(arrival, nil, 'NOT_OPEN')
   end
   if ahead > 0 then
-    redis.call('ZADD', EARLY, opens, arrival.pseudonym)
-    redis.call('HSET', EARLY_ARRIVALS, arrival.pseudonym, cjson.encode(arrival))
+    redis.call('ZADD', EARLY, 'NX', opens, arrival.pseudonym)
+    redis.call('HSETNX', EARLY_ARRIVALS, arrival.pseudonym, cjson.encode(arrival))
     next_early = first_early()
     return { 'SOON', math.ceil(ahead / 1000) }
   end
@@ -159,6 +160,7 @@ local function decide(arrival)
     return reply
   end
 
+  redis.call('HDEL', EARLY_ARRIVALS, person)
   local sold, bought = 0, ''
   if admission then
     sold, bought = tonumber(admission.sold) + tonumber(admission.quantity), admission.reference
@@ -186,6 +188,7 @@ local function decide_early()
     redis.call('ZREM', EARLY, next_early.pseudonym)
     redis.call('HDEL', EARLY_ARRIVALS, next_early.pseudonym)
     arrival.is_early, now = true, next_early.opens
+    real_now = math.max(real_now, now + 1)
     local reply = decide(arrival)
     if reply[1] == 'ADMITTED' or reply[1] == 'JOINED' then
       early_entries[#early_entries + 1] = reply[2]
@@ -206,7 +209,6 @@ for at = 3, #ARGV, #FIELDS do
   for i, name in ipairs(FIELDS) do
     arrival[name] = ARGV[at + i - 1]
   end
-  read_clock()
   local reply
   if not state or state == 'REBUILDING' then
     reply = { 'NOT_READY' }
@@ -217,5 +219,7 @@ for at = 3, #ARGV, #FIELDS do
     reply = decide_early() and decide(arrival) or { 'BEHIND' }
   end
   replies[#replies + 1] = reply
+  -- Each arrival has a time of its own. Deciding takes longer, so this stays behind the clock.
+  now = now + 1
 end
 return { early_entries, replies }

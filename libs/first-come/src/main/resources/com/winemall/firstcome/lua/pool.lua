@@ -15,14 +15,8 @@ local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, EARLY, EARLY_
 
 local GROUP = 'writers'
 
-local second, now
-
-local function read_clock()
-  local time = redis.call('TIME')
-  second, now = time[1], time[1] * 1000000 + time[2]
-end
-
-read_clock()
+local time = redis.call('TIME')
+local second, now = time[1], time[1] * 1000000 + time[2]
 
 -- Whether Redis was restarted since the pool was built. It may have lost its last second, so the pool has
 -- to be rebuilt.

@@ -42,7 +42,8 @@ public class Outbox {
     @Transactional(propagation = Propagation.MANDATORY)
     public void addAfterRush(List<Outgoing> messages) {
         if (rush.isOn() && !messages.isEmpty()) {
-            table.insertUnleased(messages);
+            var rowIds = table.insertHeld(messages, Rush.DELAY_MAX);
+            AfterCommit.run(() -> sender.hold(rowIds));
         } else {
             add(messages);
         }

@@ -31,6 +31,7 @@ final class OutboxSender extends Worker {
     private final OutboxLimits limits;
     private final Rush rush;
     private final BlockingQueue<OutboxRow> committed;
+    private final BlockingQueue<Long> held;
 
     /// Used by the sender's thread only.
     private final List<OutboxRow> sentRows = new ArrayList<>();
@@ -44,6 +45,7 @@ final class OutboxSender extends Worker {
         this.limits = limits;
         this.rush = rush;
         this.committed = new ArrayBlockingQueue<>(limits.queueMax());
+        this.held = new ArrayBlockingQueue<>(limits.queueMax());
     }
 
     /// Takes rows whose transaction is committed. If the queue is full, a row stays in the table
@@ -52,13 +54,22 @@ final class OutboxSender extends Worker {
         rows.forEach(committed::offer);
     }
 
+    /// Takes committed rows that wait for the end of a [Rush]. If the queue is full, a row waits
+    /// until its lease expires.
+    void hold(List<Long> rowIds) {
+        rowIds.forEach(held::offer);
+    }
+
     /// Sends rows whose lease has expired, after a crash, an outage or a [Rush].
     ///
     /// @return how many rows were sent
     int sweep() {
-        var rows =
-                table.leaseAbandoned(
-                        limits.batchMax(), rush.isOn() ? Rush.DELAY_MAX : Duration.ZERO);
+        if (!rush.isOn() && !held.isEmpty()) {
+            List<Long> ids = new ArrayList<>();
+            held.drainTo(ids);
+            table.release(ids);
+        }
+        var rows = table.leaseAbandoned(limits.batchMax());
         if (!rows.isEmpty()) {
             log.atInfo()
                     .addKeyValue("rows", rows.size())

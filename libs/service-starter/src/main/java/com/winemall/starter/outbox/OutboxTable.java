@@ -41,9 +41,18 @@ final class OutboxTable {
         return insert(messages, limits.lease());
     }
 
-    /// Stores messages for the next sweep of any instance.
-    void insertUnleased(List<Outgoing> messages) {
-        insert(messages, Duration.ZERO);
+    /// Stores messages that no instance sends until they are released, or the time is over.
+    ///
+    /// @return the ids of their rows
+    List<Long> insertHeld(List<Outgoing> messages, Duration time) {
+        return insert(messages, time).stream().map(OutboxRow::id).toList();
+    }
+
+    /// Leaves held rows to the next sweep.
+    void release(List<Long> ids) {
+        jdbc.sql("update outbox set leased_until = now() where id = any(:ids) and attempts = 0")
+                .param("ids", longs(ids, id -> id))
+                .update();
     }
 
     private List<OutboxRow> insert(List<Outgoing> messages, Duration lease) {
@@ -85,9 +94,7 @@ final class OutboxTable {
 
     /// Leases rows whose lease has expired. Counts the attempt before it is made, so that a message
     /// that kills its sender is not tried forever.
-    ///
-    /// @param ageMin younger rows are left
-    List<OutboxRow> leaseAbandoned(int rowsMax, Duration ageMin) {
+    List<OutboxRow> leaseAbandoned(int rowsMax) {
         return jdbc.sql(
                         """
                         update outbox
@@ -96,7 +103,6 @@ final class OutboxTable {
                         where id in (select id
                                      from outbox
                                      where leased_until <= now()
-                                       and created_at <= now() - :age * interval '1 millisecond'
                                        and attempts < :attemptsMax
                                      order by id
                                      limit :rowsMax
@@ -106,7 +112,6 @@ final class OutboxTable {
                         """)
                 .param("lease", limits.lease().toMillis())
                 .param("attemptsMax", limits.attemptsMax())
-                .param("age", ageMin.toMillis())
                 .param("rowsMax", rowsMax)
                 .query(this::row)
                 .list();

@@ -109,12 +109,14 @@ class OutboxOutageIT {
             rush.goesOn();
             transaction.executeWithoutResult(_ -> outbox.addAfterRush(messages));
             jdbc.sql(
-                            "update outbox set created_at = now() - interval '46 s' where message_id = :id")
+                            "update outbox set leased_until = leased_until - interval '46 s' where message_id = :id")
                     .param("id", messages.getFirst().id())
                     .update();
 
             rush.goesOn();
             assertThat(sender.sweep()).as("the one that has waited too long").isOne();
+            var idle = new OutboxSender(table, publisher, limits(100, 100), new Rush());
+            assertThat(idle.sweep()).as("by an instance without a crowd").isZero();
             await().atMost(TIMEOUT).until(() -> !rush.isOn());
             assertThat(sender.sweep()).isOne();
 
