@@ -526,6 +526,22 @@ class EventIT {
     }
 
     @Test
+    void in_the_holidays_a_batch_admits_no_entry() {
+        var event = opened(plan().quantity(1));
+        var closure =
+                "{\"until\":\"%s\",\"message\":{\"ko\":\"휴무\",\"en\":\"Away\"}}"
+                        .formatted(Instant.now().plusSeconds(60));
+        assertThat(send(port, "/api/closure", admin, "PUT", closure, Map.of()).status())
+                .isEqualTo(200);
+        try {
+            assertThat(batch(List.of(batched(event, new Guest().token(), false))).get(0)).isEmpty();
+            assertThat(enter(event, new Guest(), 1).code()).isEqualTo("SHOP_CLOSED");
+        } finally {
+            send(port, "/api/closure", admin, "DELETE", null, Map.of());
+        }
+    }
+
+    @Test
     void the_sagas_of_a_crowd_start_when_it_has_its_answers() {
         var event = opened(plan().quantity(20));
         var crowd =

@@ -3,6 +3,7 @@ package com.winemall.order.event.web;
 import com.winemall.contracts.EventId;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.Attempt;
+import com.winemall.order.closure.Closures;
 import com.winemall.order.event.AgeSettings;
 import com.winemall.order.event.EnterEvent;
 import com.winemall.order.event.EnterEventHandler;
@@ -39,6 +40,7 @@ class EntryBatchController {
     private final EnterEventHandler entering;
     private final EntryRehearsal rehearsal;
     private final EventCache cache;
+    private final Closures closures;
     private final EntryAnswers answers;
     private final JwtDecoder tokens;
     private final JsonMapper json;
@@ -48,6 +50,7 @@ class EntryBatchController {
             EnterEventHandler entering,
             EntryRehearsal rehearsal,
             EventCache cache,
+            Closures closures,
             EntryAnswers answers,
             JwtDecoder tokens,
             JsonMapper json,
@@ -55,6 +58,7 @@ class EntryBatchController {
         this.entering = entering;
         this.rehearsal = rehearsal;
         this.cache = cache;
+        this.closures = closures;
         this.answers = answers;
         this.tokens = tokens;
         this.json = json;
@@ -125,7 +129,9 @@ class EntryBatchController {
                                 entry.quantity(),
                                 entry.key(),
                                 entry.ticket()))
-                .filter(command -> entry.rehearsal() || entering.isForPool(command));
+                .filter(command ->
+                        entry.rehearsal()
+                                || (closures.inForce().isEmpty() && entering.isForPool(command)));
     }
 
     private Reply reply(EnterEvent entry, Attempt attempt) {
