@@ -33,6 +33,15 @@ class FormerCustomers extends BatchListener<UserEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(FormerCustomers.class);
 
+    private static final String OPEN_ORDERS =
+            """
+            select id
+            from former_customer
+            join customer_order using (customer_id)
+            where (status in ('PENDING', 'RESERVED', 'NOTPAYED', 'READY')
+                   or status = 'PREPARING' and fulfilment ->> 'type' is distinct from 'DELIVERY')
+            """;
+
     private final JdbcClient jdbc;
     private final OrderBatches batches;
     private final Departures departures;
@@ -62,8 +71,11 @@ class FormerCustomers extends BatchListener<UserEvent> {
     protected void handle(List<UserEvent> events) {
         var left = only(CustomerLeft.class, events);
         add(left);
-        cancelOrders();
-        departures.add(left.stream().map(customer -> customer.customerId().value()).toList());
+        var customers = left.stream().map(customer -> customer.customerId().value()).toList();
+        cancel(
+                jdbc.sql(OPEN_ORDERS + "and customer_id = any(:customers::uuid[])")
+                        .param("customers", texts(customers, id -> id)));
+        departures.add(customers);
     }
 
     private void add(List<CustomerLeft> left) {
@@ -80,20 +92,14 @@ class FormerCustomers extends BatchListener<UserEvent> {
                 .update();
     }
 
-    /// Also by timer, for an order that was being paid when its customer left.
+    /// For orders that were being paid when their customers left.
     @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     void cancelOrders() {
-        var open =
-                jdbc.sql(
-                                """
-                                select id
-                                from former_customer
-                                join customer_order using (customer_id)
-                                where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'READY')
-                                   or status = 'PREPARING' and fulfilment ->> 'type' is distinct from 'DELIVERY'
-                                """)
-                        .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
-                        .set();
+        cancel(jdbc.sql(OPEN_ORDERS));
+    }
+
+    private void cancel(JdbcClient.StatementSpec orders) {
+        var open = orders.query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
         batches.changeAll(open, batch -> batch.all().forEach(LockedOrder::customerLeft));
     }
 

@@ -3,6 +3,7 @@ package com.winemall.order.leaving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
@@ -12,11 +13,14 @@ import com.winemall.order.Shopper;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 
 @OrderServiceTest
 class CustomerLeftIT {
@@ -73,6 +77,24 @@ class CustomerLeftIT {
         customers.deletePersonalData();
         assertThat(shopper.get(contract).body().has("fulfilment")).isFalse();
         jdbc.sql("delete from payment where order_id = :id").param("id", contract.value()).update();
+    }
+
+    @Test
+    void the_orders_of_customers_who_left_earlier_are_read_by_the_timer_only(
+            @Autowired TransactionOperations transaction) {
+        var order = orderToAddress();
+        jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
+                .param("id", shopper.id.value())
+                .update();
+
+        var another = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, Instant.now());
+        transaction.executeWithoutResult(_ -> customers.handle(List.of(another)));
+
+        var afterPoll = shopper.get(order).text("status");
+        customers.cancelOrders();
+
+        assertThat(afterPoll).isEqualTo("NOTPAYED");
+        assertThat(shopper.get(order).text("status")).isEqualTo("CANCELLED");
     }
 
     private OrderId orderToAddress() {
