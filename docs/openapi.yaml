@@ -771,6 +771,154 @@ paths:
           $ref: "#/components/responses/Problem"
       tags:
       - GiveBack
+  /api/customers:
+    get:
+      operationId: customerFind
+      parameters:
+      - in: query
+        name: q
+        required: true
+        schema:
+          type: string
+          maxLength: 200
+          minLength: 0
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/FoundCustomer"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Customer
+  /api/customers/{id}/claims:
+    get:
+      operationId: customerClaimsList
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/CustomerClaim"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - CustomerClaims
+  /api/customers/{id}/events:
+    get:
+      operationId: customerEvents
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Participation"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Customer
+  /api/customers/{id}/orders:
+    get:
+      operationId: customerOrderList
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfOrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - CustomerOrder
+    post:
+      operationId: customerOrderPlace
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewOrder"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - CustomerOrder
   /api/dead-letters:
     get:
       operationId: deadLettersSearch
@@ -4200,6 +4348,20 @@ paths:
           $ref: "#/components/responses/Problem"
       tags:
       - Fulfilment
+  /api/today:
+    get:
+      operationId: todayToday
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Today"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Today
   /api/users:
     get:
       operationId: memberFind
@@ -4516,6 +4678,30 @@ paths:
           $ref: "#/components/responses/Problem"
       tags:
       - SecondFactor
+  /api/users/search:
+    get:
+      operationId: memberSearch
+      parameters:
+      - in: query
+        name: q
+        required: true
+        schema:
+          type: string
+          maxLength: 200
+          minLength: 0
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      tags:
+      - Member
   /api/users/{id}:
     get:
       operationId: memberOne
@@ -4824,6 +5010,32 @@ components:
       - quantity
       - startsAt
       - status
+    Attempt:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        lastSoldAt:
+          type: string
+          format: date-time
+        position:
+          type: integer
+          format: int32
+        result:
+          type: string
+          enum:
+          - WAITING
+          - LEFT
+          - NOT_SERVED
+          - SOLD_OUT
+          - ALREADY_ENTERED
+          - INELIGIBLE
+          - EVENT_NOT_OPEN
+          - EVENT_CLOSED
+      required:
+      - at
+      - result
     AuditView:
       type: object
       properties:
@@ -5299,6 +5511,27 @@ components:
       required:
       - email
       - password
+    CustomerClaim:
+      type: object
+      properties:
+        campaignId:
+          type: string
+          format: uuid
+        name:
+          type: string
+        orderId:
+          type: string
+          format: uuid
+        position:
+          type: integer
+          format: int32
+        validUntil:
+          type: string
+          format: date-time
+      required:
+      - campaignId
+      - name
+      - validUntil
     DeadLetterPage:
       type: object
       properties:
@@ -5657,6 +5890,26 @@ components:
       required:
       - addresses
       - total
+    FoundCustomer:
+      type: object
+      properties:
+        email:
+          type: string
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        phone:
+          type: string
+        recipient:
+          type: string
+      required:
+      - email
+      - id
+      - name
+      - phone
+      - recipient
     FoundProducts:
       type: object
       properties:
@@ -6804,6 +7057,20 @@ components:
       - delivery
       - deliveryCost
       - pickup
+    OfferedShare:
+      type: object
+      properties:
+        declined:
+          type: boolean
+        quantity:
+          type: integer
+          format: int32
+        removed:
+          type: boolean
+      required:
+      - declined
+      - quantity
+      - removed
     Open:
       type: object
       properties:
@@ -6884,6 +7151,8 @@ components:
         placedAt:
           type: string
           format: date-time
+        placedBy:
+          type: string
         position:
           type: integer
           format: int32
@@ -7303,6 +7572,29 @@ components:
       required:
       - content
       - page
+    PaidOrders:
+      type: object
+      properties:
+        oldestPaidAt:
+          type: string
+          format: date-time
+        onHold:
+          type: integer
+          format: int64
+        packed:
+          type: integer
+          format: int64
+        ready:
+          type: integer
+          format: int64
+        toPack:
+          type: integer
+          format: int64
+      required:
+      - onHold
+      - packed
+      - ready
+      - toPack
     Parcel:
       type: object
       properties:
@@ -7312,6 +7604,54 @@ components:
           type: string
       required:
       - trackingNumber
+    Participation:
+      type: object
+      properties:
+        attempts:
+          type: array
+          items:
+            $ref: "#/components/schemas/Attempt"
+        calledOff:
+          type: string
+        endsAt:
+          type: string
+          format: date-time
+        eventId:
+          type: string
+          format: uuid
+        granted:
+          type: integer
+          format: int32
+        isOver:
+          type: boolean
+        name:
+          type: string
+        opensAt:
+          type: string
+          format: date-time
+        orders:
+          type: array
+          items:
+            $ref: "#/components/schemas/OrderView"
+        quantity:
+          type: integer
+          format: int32
+        share:
+          $ref: "#/components/schemas/OfferedShare"
+        wished:
+          type: integer
+          format: int32
+      required:
+      - attempts
+      - endsAt
+      - eventId
+      - granted
+      - isOver
+      - name
+      - opensAt
+      - orders
+      - quantity
+      - wished
     Password:
       type: object
       properties:
@@ -8309,6 +8649,22 @@ components:
       - state
       - updatedAt
       - version
+    Sales:
+      type: object
+      properties:
+        orders:
+          type: integer
+          format: int64
+        paid:
+          type: integer
+          format: int64
+        returned:
+          type: integer
+          format: int64
+      required:
+      - orders
+      - paid
+      - returned
     Second:
       type: object
       additionalProperties:
@@ -8735,6 +9091,23 @@ components:
       - detail
       - outcome
       - step
+    Today:
+      type: object
+      properties:
+        day:
+          type: string
+          format: date
+        inShop:
+          $ref: "#/components/schemas/PaidOrders"
+        sales:
+          $ref: "#/components/schemas/Sales"
+        yesterday:
+          $ref: "#/components/schemas/Sales"
+      required:
+      - day
+      - inShop
+      - sales
+      - yesterday
     TokenPair:
       type: object
       properties:

@@ -9,7 +9,7 @@ spring:
 server.port: 8083
 winemall:
   database: orders
-  allocations.users: ${winemall.services.user-service.address}
+  members.users: ${winemall.services.user-service.address}
   tracking.carriers:
     cj:
       names: [CJ대한통운, 대한통운, CJ, CJ Logistics]

@@ -58,6 +58,12 @@ export interface components {
             status: "ALLOTTING" | "SHORT" | "SCHEDULED" | "OPEN" | "GRANTING" | "KEPT" | "RETURNING" | "CLOSED";
             totals?: components["schemas"]["AllocationTotals"];
         };
+        Attempt: {
+            at: string;
+            lastSoldAt?: string;
+            position?: number;
+            result: "WAITING" | "LEFT" | "NOT_SERVED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "EVENT_NOT_OPEN" | "EVENT_CLOSED";
+        };
         AuditView: {
             database: components["schemas"]["Side"];
             drift: number;
@@ -198,6 +204,13 @@ export interface components {
             email: string;
             password: string;
         };
+        CustomerClaim: {
+            campaignId: string;
+            name: string;
+            orderId?: string;
+            position?: number;
+            validUntil: string;
+        };
         DeadLetterPage: {
             content: components["schemas"]["DeadLetterView"][];
             page: components["schemas"]["Page"];
@@ -305,6 +318,13 @@ export interface components {
         FoundAddresses: {
             addresses: components["schemas"]["FoundAddress"][];
             total: number;
+        };
+        FoundCustomer: {
+            email: string;
+            id: string;
+            name: string;
+            phone: string;
+            recipient: string;
         };
         FoundProducts: {
             content: components["schemas"]["Product"][];
@@ -618,6 +638,11 @@ export interface components {
             deliveryFreeFrom?: number;
             pickup: boolean;
         };
+        OfferedShare: {
+            declined: boolean;
+            quantity: number;
+            removed: boolean;
+        };
         Open: {
             sagas: number;
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
@@ -641,6 +666,7 @@ export interface components {
             pickup?: components["schemas"]["PickupView"];
             pickupCode?: string;
             placedAt: string;
+            placedBy?: string;
             position?: number;
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED";
             refunded?: boolean;
@@ -767,9 +793,30 @@ export interface components {
             content: components["schemas"]["Withdrawal"][];
             page: components["schemas"]["Page"];
         };
+        PaidOrders: {
+            oldestPaidAt?: string;
+            onHold: number;
+            packed: number;
+            ready: number;
+            toPack: number;
+        };
         Parcel: {
             trackingNumber: string;
             trackingUrl?: string;
+        };
+        Participation: {
+            attempts: components["schemas"]["Attempt"][];
+            calledOff?: string;
+            endsAt: string;
+            eventId: string;
+            granted: number;
+            isOver: boolean;
+            name: string;
+            opensAt: string;
+            orders: components["schemas"]["OrderView"][];
+            quantity: number;
+            share?: components["schemas"]["OfferedShare"];
+            wished: number;
         };
         Password: {
             password: string;
@@ -1048,6 +1095,11 @@ export interface components {
             updatedAt: string;
             version: number;
         };
+        Sales: {
+            orders: number;
+            paid: number;
+            returned: number;
+        };
         Second: {
             at: string;
         } & {
@@ -1178,6 +1230,12 @@ export interface components {
             outcome: "DONE" | "WAITING" | "REFUSED" | "ENDED";
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED";
             step: string;
+        };
+        Today: {
+            day: string;
+            inShop: components["schemas"]["PaidOrders"];
+            sales: components["schemas"]["Sales"];
+            yesterday: components["schemas"]["Sales"];
         };
         TokenPair: {
             accessToken: string;

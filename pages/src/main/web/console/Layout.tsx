@@ -73,25 +73,21 @@ function Closed() {
   );
 }
 
-/** Searches for an order. */
+/** Searches for a customer or an order. */
 function Find() {
-  const path = may("orders") ? "/console/orders" : "/console/packing";
+  const [path, hint] = may("customers")
+    ? [paths.customers, text.customers.hint]
+    : [paths.packing, text.findOrder];
   return (
     <form
       role="search"
-      aria-label={text.findOrder}
+      aria-label={hint}
       onSubmit={(event) => {
         go(`${path}?${new URLSearchParams(fieldsOf(event))}`);
         event.currentTarget.reset();
       }}
     >
-      <input
-        class="input"
-        type="search"
-        name="q"
-        aria-label={text.findOrder}
-        placeholder={text.findOrder}
-      />
+      <input class="input" type="search" name="q" aria-label={hint} placeholder={hint} />
     </form>
   );
 }

@@ -9,7 +9,7 @@ import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
 import type { Mail, MailStatus, Suppression } from "./api";
 import { NewOrderMails } from "./NewOrderMails";
-import { Rows, useSearch } from "./Rows";
+import { Rows, useSearch, type Column } from "./Rows";
 import { Runbook } from "./Runbook";
 import { Since } from "./Since";
 import { has } from "./staff";
@@ -18,6 +18,28 @@ import { Board, Reason } from "./Board";
 
 const PATH = "/api/notifications";
 const RESENDABLE: MailStatus[] = ["SENT", "FAILED", "IN_DOUBT", "SUPPRESSED"];
+
+export const mailColumns: Column<Mail>[] = [
+  {
+    title: text.mail,
+    cell: (mail) => <Content mail={mail} />,
+  },
+  { title: text.recipient, cell: ({ recipient }) => recipient ?? "–" },
+  {
+    title: text.state,
+    cell: ({ status }) => <span class={`badge ${lookOf(status)}`}>{text.mailStates[status]}</span>,
+  },
+  {
+    title: text.since,
+    cell: ({ createdAt }) => <Since at={createdAt} />,
+    isAmount: true,
+  },
+  {
+    title: text.action,
+    cell: (mail, update) => <Resend mail={mail} update={update} />,
+    isAmount: true,
+  },
+];
 
 export function MailsPage() {
   const [query] = useQuery();
@@ -44,29 +66,7 @@ export function MailsPage() {
         title={text.areas.mails}
         path={`${PATH}?${search}`}
         idOf={({ id }) => id}
-        columns={[
-          {
-            title: text.mail,
-            cell: (mail) => <Content mail={mail} />,
-          },
-          { title: text.recipient, cell: ({ recipient }) => recipient ?? "–" },
-          {
-            title: text.state,
-            cell: ({ status }) => (
-              <span class={`badge ${lookOf(status)}`}>{text.mailStates[status]}</span>
-            ),
-          },
-          {
-            title: text.since,
-            cell: ({ createdAt }) => <Since at={createdAt} />,
-            isAmount: true,
-          },
-          {
-            title: text.action,
-            cell: (mail, update) => <Resend mail={mail} update={update} />,
-            isAmount: true,
-          },
-        ]}
+        columns={mailColumns}
         none={text.noMails}
         isPaged
       />

@@ -10,6 +10,12 @@ export type SagaAction = Preview["action"];
 export type Summary = Api["SagaSummary"];
 export type Outcome = Exclude<keyof Api["Minute"], "at">;
 
+export type Today = Api["Today"];
+export type FoundCustomer = Api["FoundCustomer"];
+export type Participation = Api["Participation"];
+export type Attempt = Api["Attempt"];
+export type CustomerClaim = Api["CustomerClaim"];
+
 export type DeadLetter = Api["DeadLetterView"];
 export type Check = Api["Check"];
 export type Findings = Api["Findings"];

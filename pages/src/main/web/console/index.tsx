@@ -8,6 +8,8 @@ import { AllocationPage } from "./allocation/AllocationPage";
 import { AllocationsPage } from "./allocation/AllocationsPage";
 import { AuditPage } from "./AuditPage";
 import { CouponsPage } from "./CouponsPage";
+import { CustomerPage } from "./customer/CustomerPage";
+import { CustomersPage } from "./customer/CustomersPage";
 import { DeadLettersPage } from "./DeadLettersPage";
 import { HolidaysPage } from "./HolidaysPage";
 import { Layout } from "./Layout";
@@ -20,7 +22,6 @@ import { SlipsPage } from "./packing/SlipsPage";
 import { PaymentsPage } from "./order/PaymentsPage";
 import { PickupPage } from "./order/PickupPage";
 import { ReturnsPage } from "./order/ReturnsPage";
-import { OverviewPage } from "./OverviewPage";
 import paths from "./paths.json";
 import { EventPage } from "./release/EventPage";
 import { EventsPage } from "./release/EventsPage";
@@ -29,13 +30,17 @@ import { StaffPage } from "./StaffPage";
 import { NewWinePage } from "./stock/NewWinePage";
 import { StockPage } from "./stock/StockPage";
 import { WinePage } from "./stock/WinePage";
+import { SystemPage } from "./SystemPage";
 import { text } from "./text";
+import { TodayPage } from "./TodayPage";
 import { Board } from "./Board";
 
 /** The pages by the names in paths.json, which the server reads, too. A path without a page does
  * not compile. */
 const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]> = {
-  overview: ["overview", OverviewPage],
+  overview: ["overview", TodayPage],
+  customers: ["customers", CustomersPage],
+  customer: ["customers", CustomerPage],
   packing: ["packing", PackingPage],
   slips: ["packing", SlipsPage],
   bench: ["packing", BenchPage],
@@ -54,6 +59,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   coupons: ["coupons", CouponsPage],
   holidays: ["holidays", HolidaysPage],
   mails: ["mails", MailsPage],
+  system: ["system", SystemPage],
   deadLetters: ["deadLetters", DeadLettersPage],
   audit: ["audit", AuditPage],
   staff: ["staff", StaffPage],

@@ -5,6 +5,7 @@ import { createStore } from "../common/store";
  * checks them again. */
 const NEEDS = {
   overview: ["CELLAR", "SUPPORT"],
+  customers: ["SUPPORT"],
   packing: ["CELLAR", "SUPPORT"],
   pickup: ["CELLAR"],
   returns: ["CELLAR", "SUPPORT"],
@@ -17,6 +18,7 @@ const NEEDS = {
   coupons: [],
   holidays: [],
   mails: ["SUPPORT"],
+  system: [],
   deadLetters: [],
   audit: [],
   staff: [],

@@ -88,7 +88,12 @@ function Facts({ order, saga, span }: { order: Order; saga: Saga | undefined; sp
     <Section
       title={text.theOrder}
       span={span}
-      aside={saga && <a href={`/console/orders?q=${saga.customerId}`}>{text.allOfCustomer}</a>}
+      aside={
+        may("customers") &&
+        order.customerId && (
+          <a href={`/console/customers/${order.customerId}`}>{text.allOfCustomer}</a>
+        )
+      }
     >
       <dl class="facts">
         {customer && (
@@ -96,6 +101,7 @@ function Facts({ order, saga, span }: { order: Order; saga: Saga | undefined; sp
             {customer.name}, {customer.email}
           </Fact>
         )}
+        {order.placedBy && <Fact name={text.customers.takenBy}>{order.placedBy}</Fact>}
         <Fact name={text.wine}>{winesOf(saga ?? order)}</Fact>
         {order.fulfilment && (
           <Fact name={text.goesTo}>

@@ -34,9 +34,9 @@ export const Holders = ({ of }: { of: string }) => (
   />
 );
 
-/** To all orders of a customer, where the name is. */
+/** Without the name, which would take a request for each row. */
 const CustomerLink = ({ id }: { id: string }) => (
-  <a href={`/console/orders?q=${id}`}>
+  <a href={`/console/customers/${id}`}>
     <code>{shortId(id)}</code>
   </a>
 );

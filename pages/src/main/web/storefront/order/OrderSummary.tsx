@@ -76,6 +76,7 @@ export function OrderSummary({ order, reload }: OrderProps) {
         </div>
       )}
       <p class="soft">{text.placed(longDay(order.placedAt), time(order.placedAt))}</p>
+      {order.placedBy && <p class="soft">{delivery.placedByStaff}</p>}
       {order.termsVersion && (
         <p class="soft">
           <a href={`/terms?${new URLSearchParams({ version: order.termsVersion })}`}>

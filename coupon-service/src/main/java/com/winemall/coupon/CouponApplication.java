@@ -29,6 +29,8 @@ public class CouponApplication {
                                         "/api/coupon-campaigns/*",
                                         "/api/coupon-campaigns/*/statistics"))
                         .permitAll()
+                        .requestMatchers("/api/customers/**")
+                        .hasRole("SUPPORT")
                         .requestMatchers("/api/coupon-campaigns", "/api/coupon-campaigns/*")
                         .hasRole("ADMIN");
     }

@@ -254,7 +254,7 @@ final class World {
                 List.of(line),
                 random.nextInt(3) == 0 ? WhenOutOfStock.RESERVE : WhenOutOfStock.CANCEL,
                 hasCoupon
-                        ? new Order.Checkout(SimulatedCoupons.CODE.readable(), null, null)
+                        ? new Order.Checkout(SimulatedCoupons.CODE.readable(), null, null, null)
                         : Order.Checkout.NONE,
                 random.nextInt(3) == 0 ? null : TO_ADDRESS,
                 ORDER_TIMES,

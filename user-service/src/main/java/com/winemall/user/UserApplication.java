@@ -44,7 +44,9 @@ public class UserApplication {
                         .hasAnyRole("CELLAR", "SUPPORT")
                         .requestMatchers("/api/staff/acceptances")
                         .authenticated()
-                        .requestMatchers("/api/staff/**", "/api/users/lookups", "/local/**")
+                        .requestMatchers("/api/users/search", "/api/users/lookups")
+                        .hasRole("SUPPORT")
+                        .requestMatchers("/api/staff/**", "/local/**")
                         .hasRole("ADMIN");
     }
 

@@ -10,6 +10,7 @@ import com.winemall.coupon.Mall;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Who may claim a coupon.
@@ -48,6 +49,25 @@ class ClaimAccessIT {
         assertThat(claim(campaign, second, opening.plusSeconds(60)).refusal())
                 .isEqualTo("403 INELIGIBLE");
         assertThat(claim(campaign, second, opening.minusSeconds(60)).status()).isEqualTo(201);
+    }
+
+    @Test
+    void support_sees_who_has_a_coupon_and_who_waits_but_no_code() {
+        var campaign = mall.campaignOf(1);
+        var customers = List.of(mall.aCustomer(), mall.aCustomer(), mall.aCustomer());
+        customers.forEach(customer -> mall.claim(campaign, customer));
+        var support =
+                mall.api()
+                        .with(
+                                "Authorization",
+                                "Bearer " + TestTokens.staff(mall.aCustomer(), "SUPPORT"));
+
+        var first = support.get("/api/customers/" + customers.getFirst() + "/claims").body();
+        var last = support.get("/api/customers/" + customers.getLast() + "/claims").body();
+
+        assertThat(first.get(0).propertyNames())
+                .containsExactlyInAnyOrder("campaignId", "name", "validUntil");
+        assertThat(last.findValuesAsString("position")).containsExactly("2");
     }
 
     private Api.Answer claim(CampaignId campaign, CustomerId account, Instant from) {

@@ -63,6 +63,8 @@ class Routes {
         add(ORDER_SERVICE, ENTRY, EVENT + "/entries");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**");
         add(ORDER_SERVICE, ORDINARY, "/api/events/**", "/api/allocations/**");
+        add(COUPON_SERVICE, ORDINARY, "/api/customers/*/claims");
+        add(ORDER_SERVICE, ORDINARY, "/api/customers/**", "/api/today");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/products/*/restock-subscription");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/restock-subscriptions/**");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/notifications/**", "/api/ses/notifications");

@@ -44,6 +44,9 @@ class ConsoleIT {
     private static final List<String> PAGES =
             List.of(
                     "/console",
+                    "/console/system",
+                    "/console/customers?q=Kim",
+                    "/console/customers/018f0000-0000-7000-8000-0000000000aa",
                     "/console/packing",
                     "/console/pickup",
                     "/console/returns",
@@ -147,6 +150,7 @@ class ConsoleIT {
     void a_stuck_order_is_found_explained_and_cancelled_with_the_keyboard_alone(Page page) {
         logIn(page, address);
         page.navigate(address + "/console");
+        press(page.getByText("System: 3 orders stuck"), "Enter");
         assertThat(
                         heading(
                                 page,
@@ -334,8 +338,8 @@ class ConsoleIT {
 
     @ParameterizedTest
     @CsvSource({
-        "CELLAR, Overview Packing Pick-up Returns Stock",
-        "SUPPORT, Overview Packing Returns Payments Emails"
+        "CELLAR, Today Packing Pick-up Returns Stock",
+        "SUPPORT, Today Customers Packing Returns Payments Emails"
     })
     void staff_see_the_pages_of_their_role(String role, String menu, Page page) {
         shop.role = role;

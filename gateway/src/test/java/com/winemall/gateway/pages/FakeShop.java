@@ -288,6 +288,17 @@ final class FakeShop {
                 .DELETE("/api/session", _ -> session(Duration.ZERO))
                 .add(providers.routes(() -> session(login)))
                 .GET("/api/users/me", _ -> json(member()))
+                .GET(
+                        "/api/users/search",
+                        request ->
+                                json(
+                                        Stream.of(member())
+                                                .filter(it ->
+                                                        has(
+                                                                it,
+                                                                request.queryParam("q")
+                                                                        .orElseThrow()))
+                                                .toList()))
                 .GET("/api/users/{id}", _ -> json(member()))
                 .GET("/api/users/me/identification", _ -> json(Map.of("parameters", agency)))
                 .POST("/api/users/me/identification", this::identify)
@@ -303,6 +314,8 @@ final class FakeShop {
                 .GET("/api/products/{id}", request -> found(wines, request))
                 .GET("/api/coupons", _ -> json(pageOf(coupons, 0, 20)))
                 .POST("/api/orders", this::place)
+                .GET("/api/customers/{id}/orders", this::ownOrders)
+                .POST("/api/customers/{id}/orders", this::place)
                 .GET("/api/orders", this::ownOrders)
                 .GET("/api/orders/{id}", request -> found(orders, request))
                 .GET("/api/orders/{id}/timeline", request -> found(timelines, request))

@@ -123,7 +123,8 @@ class JdbcAdmissions {
     List<Admission> endWaiting(UUID poolId, Instant now) {
         return jdbc.sql(
                         """
-                        update place set state = 'LEFT', ended_at = :now::timestamptz
+                        update place
+                        set state = 'LEFT', code = 'unserved', ended_at = :now::timestamptz
                         where pool_id = :id and state = 'WAITING'
                         returning pool_id, ticket, person, reference, request, quantity, state,
                             number, arrived_at, admitted_at, code

@@ -358,9 +358,11 @@ public final class Order {
     }
 
     /// Whether the customer may be away: the order is placed when a wait in the queue of a sale
-    /// event is over, or when a wish is granted.
+    /// event is over, when a wish is granted, or by staff.
     boolean isPlacedLater() {
-        return isGrantedWish() || (eventId() != null && whenOutOfStock() == WhenOutOfStock.RESERVE);
+        return checkout().placedBy() != null
+                || isGrantedWish()
+                || (eventId() != null && whenOutOfStock() == WhenOutOfStock.RESERVE);
     }
 
     /// Whether this order grants a wish, and the saga is still deciding. Only such an order has a
@@ -536,13 +538,18 @@ public final class Order {
 
     /// @param termsVersion of the merchant's terms that the customer was shown
     /// @param traceparent of the sampled trace in which the order was placed
+    /// @param placedBy absent unless staff placed it at the customer's request
     public record Checkout(
             @Nullable CouponCode couponCode,
             @Nullable String termsVersion,
-            @Nullable String traceparent) {
+            @Nullable String traceparent,
+            @Nullable Staff placedBy) {
 
-        public static final Checkout NONE = new Checkout(null, null, null);
+        public static final Checkout NONE = new Checkout(null, null, null, null);
     }
+
+    /// A member of staff, with the name at that time.
+    public record Staff(CustomerId id, String name) {}
 
     /// @param position in the queue for stock, from 1
     /// @param cancellation requested while the saga was deciding, or with the words of staff

@@ -5,8 +5,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// @param paymentWindow how long an accepted order can be paid
-/// @param reservationWindow the same if the customer may be away: the order was queued, or grants a
-///   wish
+/// @param reservationWindow the same if the customer may be away: the order was queued, grants a
+///   wish, or was placed by staff
 /// @param waitMax how long an order is queued at most
 /// @param outcomeTimeout after which the saga is sent an unanswered event again
 /// @param queueTimeout the same while the order is queued

@@ -17,22 +17,25 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
         /// The request was answered before.
         record Repeated(StoredAnswer answer) implements Outcome {}
 
+        /// Nothing was placed.
+        sealed interface Refusal extends Outcome {}
+
         /// The customer may not reserve so many units of this product.
         ///
         /// @param reserved units that the customer's other reservations want
-        record TooManyReserved(int reserved, int max) implements Outcome {}
+        record TooManyReserved(int reserved, int max) implements Refusal {}
 
         /// The customer has to pay or cancel other orders first.
         ///
         /// @param bottles in unpaid orders
-        record TooManyUnpaid(int bottles, int limit) implements Outcome {}
+        record TooManyUnpaid(int bottles, int limit) implements Refusal {}
 
         /// Too many orders of the customer have ended unpaid.
-        record Paused(Instant until) implements Outcome {}
+        record Paused(Instant until) implements Refusal {}
 
-        record Closed(Closure closure) implements Outcome {}
+        record Closed(Closure closure) implements Refusal {}
 
         /// The first request with this key is under way.
-        record InProgress() implements Outcome {}
+        record InProgress() implements Refusal {}
     }
 }

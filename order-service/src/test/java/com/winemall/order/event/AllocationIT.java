@@ -24,7 +24,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shopper.Answer;
-import com.winemall.order.event.allocation.Members.Member;
+import com.winemall.order.member.Members.Member;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package com.winemall.order.event;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.event.allocation.Members;
-import com.winemall.order.event.allocation.Members.Member;
+import com.winemall.order.member.Members;
+import com.winemall.order.member.Members.Member;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -13,7 +13,7 @@ public final class KnownMembers implements Members {
 
     private final List<Member> members = new CopyOnWriteArrayList<>();
 
-    Member add(String name, boolean emailConfirmed) {
+    public Member add(String name, boolean emailConfirmed) {
         var id = new CustomerId(UUID.randomUUID());
         var member = new Member(id, id + "@example.com", name, emailConfirmed, false);
         members.add(member);

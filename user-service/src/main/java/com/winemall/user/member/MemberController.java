@@ -18,6 +18,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
@@ -51,6 +52,8 @@ import org.springframework.web.bind.annotation.RestController;
 class MemberController {
 
     private static final Logger log = LoggerFactory.getLogger(MemberController.class);
+
+    private static final int FOUND_MAX = 20;
 
     private final Members members;
     private final RegisterMembersHandler registerMembers;
@@ -129,6 +132,12 @@ class MemberController {
         return members.findByEmailKey(email.toLowerCase(Locale.ROOT)).stream()
                 .map(Profile::of)
                 .toList();
+    }
+
+    /// For staff: a customer who calls, by parts of the name or the address.
+    @GetMapping("/search")
+    List<Profile> search(@Valid MemberSearch words) {
+        return members.search(words.q(), FOUND_MAX).stream().map(Profile::of).toList();
     }
 
     /// For lists of customers, which are too long for a query string. Unknown ones are left out.
@@ -230,6 +239,8 @@ class MemberController {
     record Lookup(
             @Nullable @Size(max = 1_000) List<@NotNull String> emails,
             @Nullable @Size(max = 1_000) List<@NotNull UUID> ids) {}
+
+    record MemberSearch(@NotBlank @Size(max = 200) String q) {}
 
     record Confirmation(@NotNull Secret token) {}
 

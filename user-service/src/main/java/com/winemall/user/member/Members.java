@@ -7,7 +7,9 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.Role;
+import java.text.Normalizer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -53,6 +55,29 @@ public class Members {
                 .param("keys", texts(keys, key -> key))
                 .query((row, _) -> new Member(row))
                 .list();
+    }
+
+    /// Members who have each of the words in their name or address. Exact matches come first, then
+    /// the newest.
+    List<Member> search(String text, int max) {
+        var words = Normalizer.normalize(text.strip(), Normalizer.Form.NFC).split("\\s+", -1);
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where lower(replace(name, ' ', '') || ' ' || email)
+                                          like all (:patterns::text[])
+                                order by lower(:text) in (lower(name), email_key) desc, id desc
+                                limit :max
+                                """)
+                .param("patterns", texts(List.of(words), Members::containing))
+                .param("text", String.join(" ", words))
+                .param("max", max)
+                .query((row, _) -> new Member(row))
+                .list();
+    }
+
+    private static String containing(String word) {
+        return "%" + word.toLowerCase(Locale.ROOT).replaceAll("[\\\\%_]", "\\\\$0") + "%";
     }
 
     /// Locks the row until the transaction ends. Each change of a member, and each login, does.

@@ -16,7 +16,9 @@ import com.winemall.user.AtOnce;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.WatchedEncoder;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +87,29 @@ class ProfileIT {
                 .isEqualTo(api.get("/api/users/me", member.bearer()).json());
         assertThat(api.get(path + "no." + member.email(), staff).json()).isEmpty();
         assertThat(api.get(path + member.email(), member.bearer()).status()).isEqualTo(403);
+    }
+
+    @Test
+    void staff_find_members_by_parts_of_name_or_address() {
+        var family = UUID.randomUUID().toString().substring(0, 8);
+        var exact = api.aMember();
+        var longer = api.aMember();
+        api.patch("/api/users/me", Map.of("name", "Seo Yeon " + family), exact.bearer());
+        api.patch("/api/users/me", Map.of("name", "Seo Yeon " + family + " 서연"), longer.bearer());
+
+        assertThat(found("seo yeon " + family)).containsExactly(exact.email(), longer.email());
+        assertThat(found(family + " SEOYEON")).containsExactly(longer.email(), exact.email());
+        assertThat(found("서연 " + family)).containsExactly(longer.email());
+        assertThat(found(exact.email().substring(1))).containsExactly(exact.email());
+        assertThat(found("s_o% " + family)).isEmpty();
+        assertThat(api.get("/api/users/search?q=+", bearer(api.administratorToken())).status())
+                .isEqualTo(400);
+        assertThat(api.get("/api/users/search?q=seo", exact.bearer()).status()).isEqualTo(403);
+    }
+
+    private List<String> found(String words) {
+        var path = "/api/users/search?q=" + URLEncoder.encode(words, StandardCharsets.UTF_8);
+        return api.get(path, bearer(api.administratorToken())).json().findValuesAsString("email");
     }
 
     @Test

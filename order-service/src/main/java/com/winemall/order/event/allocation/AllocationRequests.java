@@ -5,10 +5,10 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.event.AgeSettings;
 import com.winemall.order.event.SaleEvents;
 import com.winemall.order.event.web.EventProblem;
+import com.winemall.order.member.AgeSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.AdultsOnly;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -208,9 +208,7 @@ public class AllocationRequests {
     }
 
     void requireAdult(boolean isAdult, String detail) {
-        if (!isAdult && age.adultCheck() != AdultsOnly.OFF) {
-            throw new ProblemException(CommonProblem.ADULT_CHECK_REQUIRED, detail);
-        }
+        age.requireAdult(isAdult, detail);
     }
 
     private Allocation decide(UUID id, Function<LockedAllocation, Optional<Refusal>> rule) {

@@ -2,7 +2,7 @@ package com.winemall.order.event.allocation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.event.EventPlan;
-import com.winemall.order.event.allocation.Members.Member;
+import com.winemall.order.member.Members.Member;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;

@@ -38,6 +38,7 @@ final class OrderRows {
     /// `select *` would fail when a newer version adds a column during a rolling update.
     static final String COLUMNS =
             """
+            placed_by, placed_by_name,
             id, customer_id, status, reason, lines, coupon_code, when_out_of_stock, subtotal,
             discount, delivery_cost, payment_due_at, position, event_id, wait_until, cancel_reason,
             cancel_note, carrier, tracking_number, due_at, saga_version, version, placed_at,
@@ -63,6 +64,14 @@ final class OrderRows {
                             column("lines", "jsonb", it -> json(it.lines())),
                             column("coupon_code", "text", it -> it.checkout().couponCode()),
                             column("when_out_of_stock", "text", Order::whenOutOfStock),
+                            column(
+                                    "placed_by",
+                                    "uuid",
+                                    it -> convert(it.checkout().placedBy(), Order.Staff::id)),
+                            column(
+                                    "placed_by_name",
+                                    "text",
+                                    it -> convert(it.checkout().placedBy(), Order.Staff::name)),
                             column("event_id", "uuid", Order::eventId),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
@@ -157,10 +166,18 @@ final class OrderRows {
                 new Order.Checkout(
                         convert(row.getString("coupon_code"), CouponCode::new),
                         row.getString("terms_version"),
-                        row.getString("traceparent")),
+                        row.getString("traceparent"),
+                        placedBy(row)),
                 instant(row, "placed_at"),
                 instant(row, "wait_until"),
                 convert(row.getObject("reservation_seconds", Long.class), Duration::ofSeconds));
+    }
+
+    private static Order.@Nullable Staff placedBy(ResultSet row) throws SQLException {
+        var id = row.getObject("placed_by", UUID.class);
+        return id == null
+                ? null
+                : new Order.Staff(new CustomerId(id), row.getString("placed_by_name"));
     }
 
     private static Order.Progress progress(ResultSet row) throws SQLException {

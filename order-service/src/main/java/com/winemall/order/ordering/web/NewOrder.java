@@ -9,6 +9,7 @@ import com.winemall.order.core.FulfilmentSettings;
 import com.winemall.order.core.LineItem;
 import com.winemall.order.core.Order;
 import com.winemall.order.core.OrderTimes;
+import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -38,8 +39,11 @@ record NewOrder(
             @Min(1) @Max(NewOrder.QUANTITY_MAX) int quantity,
             @Nullable @Min(0) Long shownPrice) {}
 
-    boolean waitsForOneProduct() {
-        return whenOutOfStock != WhenOutOfStock.RESERVE || lines.size() == 1;
+    void requireOneLineToReserve() {
+        if (whenOutOfStock == WhenOutOfStock.RESERVE && lines.size() != 1) {
+            throw ProblemException.invalid(
+                    "lines", "must be exactly one with whenOutOfStock RESERVE");
+        }
     }
 
     Order order(
@@ -49,7 +53,8 @@ record NewOrder(
             FulfilmentSettings settings,
             String home,
             Instant now,
-            @Nullable String traceparent) {
+            @Nullable String traceparent,
+            Order.@Nullable Staff placedBy) {
         return Order.placed(
                 id,
                 customer,
@@ -64,7 +69,8 @@ record NewOrder(
                 new Order.Checkout(
                         couponCode == null ? null : new CouponCode(couponCode),
                         termsVersion,
-                        traceparent),
+                        traceparent,
+                        placedBy),
                 fulfilment == null ? null : fulfilment.resolve(settings, home, "fulfilment."),
                 times,
                 now);

@@ -19,7 +19,6 @@ import com.winemall.starter.messaging.MessageTracing;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
-import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -28,7 +27,6 @@ import jakarta.validation.Valid;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -92,10 +90,7 @@ class OrderController {
             HttpServletRequest request,
             @RequestHeader(name = "Prefer", required = false) @Nullable String prefer,
             @Valid @RequestBody NewOrder body) {
-        if (!body.waitsForOneProduct()) {
-            throw ProblemException.invalid(
-                    "lines", "must be exactly one with whenOutOfStock RESERVE");
-        }
+        body.requireOneLineToReserve();
         if (body.whenOutOfStock() == WhenOutOfStock.RESERVE) {
             caller.requireConfirmedEmail();
         }
@@ -108,7 +103,8 @@ class OrderController {
                         fulfilment,
                         law.country(),
                         now,
-                        tracing.sampledTraceparent());
+                        tracing.sampledTraceparent(),
+                        null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
             return switch (placing.handle(command(caller, request, body, order))) {
@@ -116,26 +112,7 @@ class OrderController {
                         accepted(timeout == null ? placed : watch.await(timeout, placed), timeout);
                 case PlaceOrder.Outcome.Repeated(var answer) ->
                         repeated(answer, idempotency.fingerprint(request, body), timeout);
-                case PlaceOrder.Outcome.TooManyReserved(int reserved, int max) ->
-                        throw new ProblemException(
-                                OrderProblem.RESERVATION_LIMIT_REACHED,
-                                "A customer can reserve %d bottles of a wine, and you have reserved %d"
-                                        .formatted(max, reserved),
-                                Map.of("max", max, "reserved", reserved));
-                case PlaceOrder.Outcome.Closed(var closure) -> throw closure.refusal();
-                case PlaceOrder.Outcome.InProgress _ -> throw Idempotency.inProgress();
-                case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
-                        throw new ProblemException(
-                                OrderProblem.UNPAID_LIMIT_REACHED,
-                                "At most %d bottles can be ordered and unpaid; you have %d. Pay or cancel an order first"
-                                        .formatted(limit, bottles),
-                                Map.of("unpaid", bottles, "limit", limit));
-                case PlaceOrder.Outcome.Paused(var until) ->
-                        throw new ProblemException(
-                                OrderProblem.ORDERING_PAUSED,
-                                "Too many of your orders were not paid. You can order again at "
-                                        + until,
-                                Map.of("until", until));
+                case PlaceOrder.Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
             };
         }
     }

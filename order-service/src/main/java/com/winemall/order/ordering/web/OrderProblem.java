@@ -1,6 +1,8 @@
 package com.winemall.order.ordering.web;
 
 import com.winemall.order.core.Order;
+import com.winemall.order.ordering.PlaceOrder;
+import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import java.util.Map;
@@ -9,6 +11,7 @@ import java.util.UUID;
 public interface OrderProblem {
 
     Problem ORDER_NOT_FOUND = new Problem("ORDER_NOT_FOUND", 404, "Order not found");
+    Problem CUSTOMER_NOT_FOUND = new Problem("CUSTOMER_NOT_FOUND", 404, "Customer not found");
     Problem NOT_CANCELLABLE = new Problem("NOT_CANCELLABLE", 409, "The order cannot be cancelled");
     Problem PAYMENT_DECLINED = new Problem("PAYMENT_DECLINED", 402, "The payment was declined");
     Problem PAYMENT_ACTION_REQUIRED =
@@ -41,6 +44,31 @@ public interface OrderProblem {
 
     static ProblemException notFound(UUID id) {
         return new ProblemException(ORDER_NOT_FOUND, "There is no order " + id);
+    }
+
+    static ProblemException of(PlaceOrder.Outcome.Refusal refusal) {
+        return switch (refusal) {
+            case PlaceOrder.Outcome.TooManyReserved(int reserved, int max) ->
+                    new ProblemException(
+                            RESERVATION_LIMIT_REACHED,
+                            "A customer can reserve %d bottles of a wine, and you have reserved %d"
+                                    .formatted(max, reserved),
+                            Map.of("max", max, "reserved", reserved));
+            case PlaceOrder.Outcome.Closed(var closure) -> closure.refusal();
+            case PlaceOrder.Outcome.InProgress _ -> Idempotency.inProgress();
+            case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
+                    new ProblemException(
+                            UNPAID_LIMIT_REACHED,
+                            "At most %d bottles can be ordered and unpaid; you have %d. Pay or cancel an order first"
+                                    .formatted(limit, bottles),
+                            Map.of("unpaid", bottles, "limit", limit));
+            case PlaceOrder.Outcome.Paused(var until) ->
+                    new ProblemException(
+                            ORDERING_PAUSED,
+                            "Too many of your orders were not paid. You can order again at "
+                                    + until,
+                            Map.of("until", until));
+        };
     }
 
     static ProblemException wrongStatus(Order order) {

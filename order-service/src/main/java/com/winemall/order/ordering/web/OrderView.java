@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// An order in answers. Amounts are in minor units.
 ///
 /// @param termsVersion of the merchant's terms that the customer was shown
+/// @param placedBy the member of staff who placed it at the customer's request
 /// @param pickupCode for the customer of an order that is READY. Staff ask the customer for it.
 /// @param hold why it is not sent or handed over
 /// @param addressChangedAt when address or note were last changed after the payment
@@ -49,6 +50,7 @@ public record OrderView(
         @Nullable PickupView pickup,
         @Nullable String pickupCode,
         @Nullable String termsVersion,
+        @Nullable String placedBy,
         @Nullable FulfilmentHold hold,
         @Nullable Instant addressChangedAt,
         @Nullable Instant packedAt,
@@ -74,6 +76,7 @@ public record OrderView(
 
     private static OrderView view(Order order, boolean forStaff) {
         var byStaff = order.reason() == CancelReason.OPERATOR ? order.cancellation() : null;
+        var placedBy = order.checkout().placedBy();
         return new OrderView(
                 order.id(),
                 order.status(),
@@ -94,6 +97,7 @@ public record OrderView(
                         ? order.pickup().code()
                         : null,
                 order.checkout().termsVersion(),
+                placedBy == null ? null : placedBy.name(),
                 order.hold(),
                 order.addressChangedAt(),
                 order.packedAt(),

@@ -16,7 +16,23 @@ import org.springframework.stereotype.Repository;
 
 /// Reads when money was taken and given back.
 @Repository
-class MoneyMovements {
+public class MoneyMovements {
+
+    /// A live shop leaves its test payments out.
+    private static final String MOVEMENTS =
+            """
+            from (
+                -- A late charge may have another amount; its refund tells which.
+                select captured_at as at, 'PAYMENT' as kind, payment.order_id,
+                       coalesce(refund.amount + refunded, payment.amount) as amount
+                from payment
+                left join refund on refund.id = payment.order_id
+                union all
+                select at, kind, order_id, -amount
+                from returned_money) as movement
+            join payment using (order_id)
+            where at >= :start and at < :end and movement.amount <> 0 and test = :test
+            """;
 
     private final JdbcClient jdbc;
     private final PaymentMode mode;
@@ -26,27 +42,12 @@ class MoneyMovements {
         this.mode = mode;
     }
 
-    /// Ordered by time. A live shop leaves its test payments out.
+    /// Ordered by time.
     List<Movement> in(Days days) {
-        return jdbc.sql(
-                        """
-                        select at, kind, movement.amount, order_id, reference
-                        from (
-                            -- A late charge may have another amount; its refund tells which.
-                            select captured_at as at, 'PAYMENT' as kind, payment.order_id,
-                                   coalesce(refund.amount + refunded, payment.amount) as amount
-                            from payment
-                            left join refund on refund.id = payment.order_id
-                            union all
-                            select at, kind, order_id, -amount
-                            from returned_money) as movement
-                        join payment using (order_id)
-                        where at >= :start and at < :end and movement.amount <> 0 and test = :test
-                        order by at, order_id
-                        """)
-                .param("start", utc(Objects.requireNonNull(days.start())))
-                .param("end", utc(Objects.requireNonNull(days.end())))
-                .param("test", mode.test())
+        return select(
+                        "at, kind, movement.amount, order_id, reference",
+                        "order by at, order_id",
+                        days)
                 .query((row, _) ->
                         new Movement(
                                 instant(row, "at"),
@@ -56,6 +57,33 @@ class MoneyMovements {
                                 row.getString("reference")))
                 .list();
     }
+
+    public Sales sales(Days days) {
+        return select(
+                        """
+                        count(*) filter (where kind = 'PAYMENT') as orders,
+                        coalesce(sum(movement.amount) filter (where kind = 'PAYMENT'), 0) as paid,
+                        coalesce(-sum(movement.amount) filter (where kind <> 'PAYMENT'), 0) as back
+                        """,
+                        "",
+                        days)
+                .query((row, _) ->
+                        new Sales(row.getLong("orders"), row.getLong("paid"), row.getLong("back")))
+                .single();
+    }
+
+    private JdbcClient.StatementSpec select(String columns, String order, Days days) {
+        return jdbc.sql("select " + columns + " " + MOVEMENTS + order)
+                .param("start", utc(Objects.requireNonNull(days.start())))
+                .param("end", utc(Objects.requireNonNull(days.end())))
+                .param("test", mode.test());
+    }
+
+    /// The sums of the statement, in minor units.
+    ///
+    /// @param orders that were paid
+    /// @param returned by refunds and chargebacks, also of earlier payments
+    public record Sales(long orders, long paid, long returned) {}
 
     /// @param amount in minor units; negative if the money left the shop
     /// @param reference the provider's own id of the payment

@@ -1,4 +1,4 @@
-package com.winemall.order.event.allocation;
+package com.winemall.order.member;
 
 import com.winemall.contracts.CustomerId;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package com.winemall.order.event.allocation;
+package com.winemall.order.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,7 @@
-package com.winemall.order.event.allocation;
+package com.winemall.order.member;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.event.allocation.Members.Member;
+import com.winemall.order.member.Members.Member;
 import com.winemall.starter.instances.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.HttpTimeouts;
@@ -83,6 +83,6 @@ class UserServiceMembers implements Members {
 
     /// @param users the addresses of user-service
     @Validated
-    @ConfigurationProperties("winemall.allocations")
+    @ConfigurationProperties("winemall.members")
     record Settings(@NotNull Instances users) {}
 }

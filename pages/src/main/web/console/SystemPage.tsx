@@ -1,9 +1,8 @@
-import type { PageOf, SaleEvent, Wine } from "../common/api";
-import { day, number, seconds, time } from "../common/format";
+import type { PageOf } from "../common/api";
+import { number, seconds, time } from "../common/format";
 import { Page } from "../common/Page";
-import { titleOf } from "../common/pictures";
 import { useLoaded } from "../common/useLoaded";
-import type { DeadLetter, Findings, Mail, Outcome, Replenishment, Summary } from "./api";
+import type { DeadLetter, Findings, Mail, Outcome, Summary } from "./api";
 import { Chart } from "./Chart";
 import { letterColumns } from "./DeadLettersPage";
 import { Stuck } from "./order/OrdersPage";
@@ -11,9 +10,7 @@ import { usePaymentFaults } from "./order/PaymentsPage";
 import { Rows } from "./Rows";
 import { Runbook } from "./Runbook";
 import { Section } from "./Section";
-import { may } from "./staff";
 import { text } from "./text";
-import { Board } from "./Board";
 
 const OUTCOMES: [Outcome, 1 | 3 | 4 | 5][] = [
   ["paid", 1],
@@ -24,16 +21,6 @@ const OUTCOMES: [Outcome, 1 | 3 | 4 | 5][] = [
 
 const LETTERS = "/api/dead-letters?status=WAITING&size=5";
 
-export const OverviewPage = () => (may("audit") ? <WholeShop /> : <OwnPart />);
-
-/** The overview for the roles CELLAR and SUPPORT. */
-const OwnPart = () => (
-  <Board title={text.areas.overview} aside={<PaymentsLink faults={usePaymentFaults()} />}>
-    {may("stock") && <LowStock />}
-    <NextEvents />
-  </Board>
-);
-
 const PaymentsLink = ({ faults }: { faults: string[] }) =>
   faults.length > 0 && (
     <a class="badge danger" href="/console/payments">
@@ -41,8 +28,8 @@ const PaymentsLink = ({ faults }: { faults: string[] }) =>
     </a>
   );
 
-/** The overview for administrators. The heading says whether everything is all right. */
-function WholeShop() {
+/** What is wrong with the services, in words. Only administrators may ask. */
+export function useSystem() {
   const every = (pace: number) => () => pace;
   const sagas = useLoaded<Summary>("/api/sagas/summary", every(5_000));
   const letters = useLoaded<PageOf<DeadLetter> & { unavailable: string[] }>(LETTERS, every(10_000));
@@ -52,7 +39,6 @@ function WholeShop() {
     every(10_000),
   );
   const audit = useLoaded<Findings>("/api/audit/latest", every(15_000));
-  const payments = usePaymentFaults();
 
   const open = sagas.data?.open ?? [];
   const stuck = open.reduce((sum, group) => sum + group.stuck, 0);
@@ -68,9 +54,15 @@ function WholeShop() {
     stuck > 0 && text.stuck(stuck),
     total(letters.data) > 0 && text.letters(total(letters.data)),
     mails > 0 && text.mailsFailed(mails),
-    ...payments,
   ].filter((fault) => fault !== false);
-  const verdict = isKnown ? text.verdict(faults) : text.checking;
+  return { sagas, letters, audit, open, broken, silent, isKnown, faults };
+}
+
+/** The overview for engineers. The heading says whether everything is all right. */
+export function SystemPage() {
+  const { sagas, letters, audit, open, broken, silent, isKnown, faults } = useSystem();
+  const payments = usePaymentFaults();
+  const verdict = isKnown ? text.verdict([...faults, ...payments]) : text.checking;
 
   return (
     <Page title={verdict}>
@@ -126,10 +118,8 @@ function WholeShop() {
           </ul>
           {audit.data?.ranAt && <p class="soft">{text.checkedAt(seconds(audit.data.ranAt))}</p>}
         </Section>
-        <LowStock />
         <Rows<DeadLetter>
           title={text.areas.deadLetters}
-          span={6}
           path={LETTERS}
           loaded={letters}
           idOf={({ id }) => id}
@@ -137,7 +127,6 @@ function WholeShop() {
           none={text.noLetters}
           aside={<a href="/console/dead-letters">{text.all}</a>}
         />
-        <NextEvents />
       </div>
     </Page>
   );
@@ -163,67 +152,5 @@ function InProgress({ open }: { open: Summary["open"] }) {
         ))}
       </tbody>
     </table>
-  );
-}
-
-function LowStock() {
-  const factory = useLoaded<PageOf<Replenishment>>("/api/replenishments?size=100", () => 30_000);
-  const orderedFor = (id: string) =>
-    factory.data?.content.find(
-      ({ productId, status }) => productId === id && status !== "FULFILLED",
-    );
-  return (
-    <Rows<Wine>
-      title={text.lowStock}
-      span={6}
-      path="/api/products?sort=available&size=5"
-      isTop
-      idOf={({ id }) => id}
-      columns={[
-        {
-          title: text.wine,
-          cell: (wine) => <a href={`/console/stock/${wine.id}`}>{titleOf(wine)}</a>,
-        },
-        { title: text.left, cell: ({ available }) => number(available), isAmount: true },
-        { title: text.inQueue, cell: ({ waiting }) => number(waiting), isAmount: true },
-        {
-          title: text.factory,
-          cell: ({ id }) => {
-            const order = orderedFor(id);
-            return order
-              ? text.factoryOrder(order.quantity, text.factoryStates[order.status])
-              : "–";
-          },
-        },
-      ]}
-      none={text.noWines}
-      aside={<a href="/console/stock">{text.all}</a>}
-    />
-  );
-}
-
-function NextEvents() {
-  const { data } = useLoaded<PageOf<SaleEvent>>("/api/events?size=100", () => 10_000);
-  const coming = (data?.content ?? [])
-    .filter(({ status }) => status !== "CLOSED")
-    .toSorted((a, b) => a.startsAt.localeCompare(b.startsAt))
-    .slice(0, 3);
-  return (
-    <Section
-      title={text.nextEvents}
-      aside={may("events") && <a href="/console/events">{text.all}</a>}
-    >
-      <ul class="stack">
-        {coming.map((event) => (
-          <li class="row">
-            {may("events") ? <a href={`/console/events/${event.id}`}>{event.name}</a> : event.name}
-            <span class="badge">{text.eventStates[event.status]}</span>
-            <span>{text.opensAt(day(event.startsAt), time(event.startsAt))}</span>
-            <span class="soft">{text.leftOf(event.remaining, event.quantity)}</span>
-          </li>
-        ))}
-      </ul>
-      {data && coming.length === 0 && <p class="soft">{text.noEvents}</p>}
-    </Section>
   );
 }

@@ -1,0 +1,147 @@
+package com.winemall.order.ordering.web;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Order;
+import com.winemall.order.core.OrderSettings;
+import com.winemall.order.member.AgeSettings;
+import com.winemall.order.member.Members;
+import com.winemall.order.ordering.Orders;
+import com.winemall.order.ordering.PlaceOrder;
+import com.winemall.order.ordering.PlaceOrderHandler;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.messaging.MessageTracing;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import java.net.URI;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Staff read the orders of one customer, and place one for a customer who calls.
+@RestController
+@RequestMapping("/api/customers/{id}/orders")
+class CustomerOrderController {
+
+    private final PlaceOrderHandler placing;
+    private final Orders orders;
+    private final Members members;
+    private final AgeSettings age;
+    private final Idempotency idempotency;
+    private final MessageTracing tracing;
+    private final OrderSettings settings;
+    private final ConsumerLaw law;
+    private final FreshIds ids;
+    private final Clock clock;
+
+    CustomerOrderController(
+            PlaceOrderHandler placing,
+            Orders orders,
+            Members members,
+            AgeSettings age,
+            Idempotency idempotency,
+            MessageTracing tracing,
+            OrderSettings settings,
+            ConsumerLaw law,
+            FreshIds ids,
+            Clock clock) {
+        this.placing = placing;
+        this.orders = orders;
+        this.members = members;
+        this.age = age;
+        this.idempotency = idempotency;
+        this.tracing = tracing;
+        this.settings = settings;
+        this.law = law;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Newest first.
+    @GetMapping
+    PageOf<OrderView> list(@PathVariable UUID id, @Valid Paging paging) {
+        var customer = new CustomerId(id);
+        var after = paging.after() == null ? null : new OrderId(paging.after());
+        var page = orders.of(customer, null, after, paging.offset(), paging.size());
+        return PageOf.of(page, paging, () -> orders.count(customer, null)).map(OrderView::forStaff);
+    }
+
+    /// The order only sets wine aside. The customer gets a mail, and accepts the terms by paying.
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "202",
+            content = @Content(schema = @Schema(implementation = OrderView.class)))
+    ResponseEntity<?> place(
+            Caller staff,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewOrder body) {
+        body.requireOneLineToReserve();
+        if (body.termsVersion() != null) {
+            throw ProblemException.invalid(
+                    "termsVersion", "must be absent: the customer accepts the terms when paying");
+        }
+        var customer = new CustomerId(id);
+        requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var order =
+                body.order(
+                        new OrderId(ids.next()),
+                        customer,
+                        settings.times(),
+                        settings.fulfilment(),
+                        law.country(),
+                        clock.instant(),
+                        tracing.sampledTraceparent(),
+                        new Order.Staff(staff.id(), staff.name()));
+        var accepted =
+                ResponseEntity.accepted()
+                        .location(URI.create("/api/orders/" + order.id()))
+                        .body(OrderView.forStaff(order));
+        var key = idempotency.keyOf(staff, request);
+        var fingerprint = idempotency.fingerprint(request, body);
+        var answer = key == null ? null : idempotency.stored(key, fingerprint, accepted);
+        return switch (placing.handle(new PlaceOrder(order, answer))) {
+            case PlaceOrder.Outcome.Placed _ -> accepted;
+            case PlaceOrder.Outcome.Repeated(var earlier) ->
+                    idempotency.replay(earlier, fingerprint);
+            case PlaceOrder.Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
+        };
+    }
+
+    /// Staff cannot vouch for a caller's age: only the agency's check counts.
+    private void requireMayOrder(CustomerId customer, String authorization) {
+        var member =
+                members.withIds(List.of(customer), authorization).stream()
+                        .findAny()
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        OrderProblem.CUSTOMER_NOT_FOUND,
+                                        "There is no customer " + customer));
+        if (!member.emailConfirmed()) {
+            throw new ProblemException(
+                    CommonProblem.EMAIL_NOT_CONFIRMED,
+                    "The link to pay is sent by mail: the customer has to confirm the address first");
+        }
+        age.requireAdult(member.adult(), "The customer has to pass the age check first");
+    }
+}

@@ -1,0 +1,211 @@
+import type { PageOf, SaleEvent, Wine } from "../common/api";
+import { now } from "../common/clock";
+import { day, deadline, longDay, money, number, time } from "../common/format";
+import { titleOf } from "../common/pictures";
+import { useLoaded } from "../common/useLoaded";
+import type { Allocation, Replenishment, Today } from "./api";
+import { Board } from "./Board";
+import { usePaymentFaults } from "./order/PaymentsPage";
+import paths from "./paths.json";
+import { Rows } from "./Rows";
+import { Section } from "./Section";
+import { may } from "./staff";
+import { useSystem } from "./SystemPage";
+import { text } from "./text";
+
+const every = (pace: number) => () => pace;
+const words = text.today;
+
+/** The first page: what was sold, and what staff have to do. */
+export function TodayPage() {
+  const today = useLoaded<Today>("/api/today", every(10_000));
+  const events = useLoaded<PageOf<SaleEvent>>("/api/events?size=100", every(10_000)).data?.content;
+  return (
+    <Board title={text.areas.overview} aside={<span class="soft">{longDay(now())}</span>}>
+      {may("system") ? (
+        <SystemLine />
+      ) : (
+        <p class={today.isAway ? "notice warning" : "soft"}>
+          {today.isAway ? text.away : today.data ? words.answers : text.checking}
+        </p>
+      )}
+      <Sales today={today.data} />
+      <ToPack orders={today.data?.inShop} />
+      <ToDecide events={events} />
+      <NextEvents events={events} />
+      {may("stock") && <LowStock />}
+    </Board>
+  );
+}
+
+function SystemLine() {
+  const { isKnown, faults } = useSystem();
+  return (
+    <p class={faults.length > 0 ? "notice warning" : "soft"}>
+      <a href={paths.system}>
+        {text.areas.system}: {isKnown ? text.verdict(faults) : text.checking}
+      </a>
+    </p>
+  );
+}
+
+const Figure = ({ name, value }: { name: string; value: string }) => (
+  <div>
+    <dt>{name}</dt>
+    <dd>{value}</dd>
+  </div>
+);
+
+const Sales = ({ today }: { today: Today | undefined }) => (
+  <Section
+    title={words.sales}
+    span={4}
+    aside={may("payments") && <a href={paths.payments}>{text.accounts}</a>}
+  >
+    {today && (
+      <>
+        <dl class="stats">
+          <Figure name={words.paidFor(today.sales.orders)} value={money(today.sales.paid)} />
+        </dl>
+        {today.sales.returned !== 0 && <p>{words.returned(money(today.sales.returned))}</p>}
+        <p class="soft">{words.yesterday(money(today.yesterday.paid), today.yesterday.orders)}</p>
+      </>
+    )}
+  </Section>
+);
+
+const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
+  <Section title={words.toPack} span={4} aside={<a href={paths.packing}>{words.startPacking}</a>}>
+    {orders && (
+      <>
+        <dl class="stats">
+          <Figure name={text.orderStates.PREPARING} value={number(orders.toPack)} />
+          {orders.packed > 0 && <Figure name={words.packed} value={number(orders.packed)} />}
+          {orders.ready > 0 && (
+            <Figure name={text.orderStates.READY} value={number(orders.ready)} />
+          )}
+        </dl>
+        {orders.oldestPaidAt && <p>{words.oldest(deadline(orders.oldestPaidAt))}</p>}
+        {orders.onHold > 0 && <p>{words.onHold(orders.onHold)}</p>}
+      </>
+    )}
+  </Section>
+);
+
+/** What does not go on without staff, as far as this member's role can decide it. */
+function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
+  const pace = every(15_000);
+  const returns = useLoaded<PageOf<unknown>>("/api/withdrawals?size=1", pace);
+  const differences = useLoaded<PageOf<unknown>>(
+    may("audit") ? "/api/payments/differences?size=1" : undefined,
+    pace,
+  );
+  const mails = useLoaded<PageOf<unknown>>(
+    may("mails") ? "/api/notifications?status=FAILED&size=1" : undefined,
+    pace,
+  );
+  const allocations = useLoaded<PageOf<Allocation>>(
+    may("allocations") ? "/api/allocations?size=100" : undefined,
+    pace,
+  );
+  const payments = usePaymentFaults();
+
+  const items: [href: string, label: string][] = [];
+  const count = ({ data }: typeof returns, href: string, label: (count: number) => string) => {
+    if (data?.page.totalElements) items.push([href, label(data.page.totalElements)]);
+  };
+  if (payments.length > 0) items.push([paths.payments, payments.join(", ")]);
+  count(differences, paths.audit, words.differences);
+  count(returns, paths.returns, words.returns);
+  for (const { id, name, status, missing } of may("events") ? (events ?? []) : []) {
+    const href = `${paths.events}/${id}`;
+    if (status === "PAUSED") items.push([href, words.paused(name)]);
+    if (status === "SCHEDULED" && missing) items.push([href, words.short(name)]);
+  }
+  for (const { id, name, status } of allocations.data?.content ?? []) {
+    const href = `${paths.allocations}/${id}`;
+    if (status === "SHORT") items.push([href, words.short(name)]);
+    if (status === "KEPT") items.push([href, words.kept(name)]);
+  }
+  count(mails, `${paths.mails}?status=FAILED`, text.mailsFailed);
+
+  const isAway = [returns, differences, mails, allocations].some((it) => it.isAway);
+  return (
+    <Section title={words.toDecide} span={4}>
+      <ul class="decisions">
+        {items.map(([href, label]) => (
+          <li>
+            <a href={href}>{label}</a>
+          </li>
+        ))}
+      </ul>
+      {isAway ? (
+        <p role="status">{text.partAway}</p>
+      ) : (
+        returns.data && items.length === 0 && <p class="soft">{words.nothingToDecide}</p>
+      )}
+    </Section>
+  );
+}
+
+function LowStock() {
+  const factory = useLoaded<PageOf<Replenishment>>("/api/replenishments?size=100", () => 30_000);
+  const orderedFor = (id: string) =>
+    factory.data?.content.find(
+      ({ productId, status }) => productId === id && status !== "FULFILLED",
+    );
+  return (
+    <Rows<Wine>
+      title={text.lowStock}
+      span={6}
+      path="/api/products?sort=available&size=5"
+      isTop
+      idOf={({ id }) => id}
+      columns={[
+        {
+          title: text.wine,
+          cell: (wine) => <a href={`/console/stock/${wine.id}`}>{titleOf(wine)}</a>,
+        },
+        { title: text.left, cell: ({ available }) => number(available), isAmount: true },
+        { title: text.inQueue, cell: ({ waiting }) => number(waiting), isAmount: true },
+        {
+          title: text.factory,
+          cell: ({ id }) => {
+            const order = orderedFor(id);
+            return order
+              ? text.factoryOrder(order.quantity, text.factoryStates[order.status])
+              : "–";
+          },
+        },
+      ]}
+      none={text.noWines}
+      aside={<a href="/console/stock">{text.all}</a>}
+    />
+  );
+}
+
+function NextEvents({ events }: { events: SaleEvent[] | undefined }) {
+  const coming = (events ?? [])
+    .filter(({ status }) => status !== "CLOSED")
+    .toSorted((a, b) => a.startsAt.localeCompare(b.startsAt))
+    .slice(0, 3);
+  return (
+    <Section
+      title={text.nextEvents}
+      span={6}
+      aside={may("events") && <a href="/console/events">{text.all}</a>}
+    >
+      <ul class="stack">
+        {coming.map((event) => (
+          <li class="row">
+            {may("events") ? <a href={`/console/events/${event.id}`}>{event.name}</a> : event.name}
+            <span class="badge">{text.eventStates[event.status]}</span>
+            <span>{text.opensAt(day(event.startsAt), time(event.startsAt))}</span>
+            <span class="soft">{text.leftOf(event.remaining, event.quantity)}</span>
+          </li>
+        ))}
+      </ul>
+      {events && coming.length === 0 && <p class="soft">{text.noEvents}</p>}
+    </Section>
+  );
+}

@@ -1,0 +1,178 @@
+import type { Order, Wine } from "../../common/api";
+import { now } from "../../common/clock";
+import { day, deadline, longDay, money, ordinal, time } from "../../common/format";
+import type { Member } from "../../common/member";
+import { titleOf } from "../../common/pictures";
+import { useLoaded } from "../../common/useLoaded";
+import type { CustomerClaim, Mail, Participation } from "../api";
+import { Board } from "../Board";
+import { mailColumns } from "../MailsPage";
+import { OrderLink } from "../order/OrdersPage";
+import { Rows } from "../Rows";
+import { Section } from "../Section";
+import { Since } from "../Since";
+import { may } from "../staff";
+import { text } from "../text";
+import { OrderForCaller } from "./OrderForCaller";
+import { lookOf, stepsOf, storyOf, verdictOf } from "./story";
+
+const PACE = 5_000;
+const words = text.customers;
+
+/** All that staff need while a customer is on the phone. */
+export function CustomerPage({ id }: { id: string }) {
+  const { data: member, problem, isAway } = useLoaded<Member>(`/api/users/${id}`, () => PACE);
+  if (!member && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
+  return (
+    <Board
+      title={member?.name ?? (problem ? words.noAccount : text.customer)}
+      aside={
+        member && (
+          <>
+            <span>{member.email}</span>
+            {member.grade === "VIP" && <span class="badge">VIP</span>}
+            {member.adult && <span class="badge success">{words.adult}</span>}
+            {!member.emailConfirmed && <span class="badge warning">{words.unconfirmed}</span>}
+          </>
+        )
+      }
+    >
+      {member && !member.emailConfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
+      <Events of={id} />
+      {member?.emailConfirmed && <OrderForCaller customer={member} />}
+      <Rows<Order>
+        title={text.areas.orders}
+        path={`/api/customers/${id}/orders?size=10`}
+        idOf={({ id }) => id}
+        columns={[
+          { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
+          { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} /> },
+          { title: text.wine, cell: ({ lines }) => lines.map((line) => <Line of={line} />) },
+          {
+            title: text.state,
+            cell: (order) => (
+              <span class={`badge ${lookOf(order)}`}>
+                {order.refunded ? text.orderRefunded : text.orderStates[order.status]}
+              </span>
+            ),
+          },
+          {
+            title: words.story,
+            cell: (order) => (
+              <p class="story">
+                {storyOf(order)} {order.placedBy && words.placedBy(order.placedBy)}
+              </p>
+            ),
+          },
+          { title: text.total, cell: ({ total }) => total > 0 && money(total), isAmount: true },
+        ]}
+        none={words.noOrders}
+        isPaged
+      />
+      {member && (
+        <Rows<Mail>
+          title={text.mails}
+          span={8}
+          path={`/api/notifications?${new URLSearchParams({ recipient: member.email, size: "10" })}`}
+          idOf={({ id }) => id}
+          columns={mailColumns.filter(({ title }) => title !== text.recipient)}
+          none={text.noMails}
+          aside={
+            <a href={`/console/mails?${new URLSearchParams({ q: member.email })}`}>{text.all}</a>
+          }
+        />
+      )}
+      <Coupons of={id} />
+    </Board>
+  );
+}
+
+/** An order that never had its bottles does not have their names. */
+function Line({ of: { name, productId, quantity } }: { of: Order["lines"][number] }) {
+  const { data: wine } = useLoaded<Wine>(name ? undefined : `/api/products/${productId}`);
+  return (
+    <div>
+      {name ?? (wine ? titleOf(wine) : text.wine)} × {quantity}
+    </div>
+  );
+}
+
+function Events({ of }: { of: string }) {
+  const { data, isAway } = useLoaded<Participation[]>(`/api/customers/${of}/events`, () => PACE);
+  return (
+    <Section title={words.events} span={8}>
+      <ul class="stories">
+        {data?.map((event) => (
+          <Event key={event.eventId} event={event} />
+        ))}
+      </ul>
+      {isAway && <p role="status">{text.partAway}</p>}
+      {data?.length === 0 && <p class="soft">{words.noEvents}</p>}
+    </Section>
+  );
+}
+
+function Event({ event }: { event: Participation }) {
+  const { eventId, name, opensAt, endsAt, share, wished, calledOff, isOver } = event;
+  const steps = stepsOf(event);
+  const area = share ? "allocations" : "events";
+  const [verdict, look] = verdictOf(event);
+  const isUntouched = share && share.quantity > 0 && !share.declined && steps.length === 0;
+  const wasAbsent = !share && steps.length === 0;
+  return (
+    <li class={wasAbsent ? "soft" : ""}>
+      <div class="row">
+        <h3>{may(area) ? <a href={`/console/${area}/${eventId}`}>{name}</a> : name}</h3>
+        <span class={`badge ${look}`}>{verdict}</span>
+        <span class="soft">
+          {words.opened(`${longDay(opensAt)} ${time(opensAt)}`, event.quantity)}
+        </span>
+      </div>
+      {share && !share.removed && <p>{words.offered(share.quantity, deadline(endsAt))}</p>}
+      {share?.removed && <p>{words.removed}</p>}
+      {share?.declined && <p>{words.declined}</p>}
+      {isUntouched && isOver && <p>{words.notTaken}</p>}
+      {wasAbsent && <p>{words.noAttempt}</p>}
+      {steps.map(({ story, order }) => (
+        <p>
+          {story} {order && <OrderLink id={order.id} />}
+        </p>
+      ))}
+      {wished > 0 && <p>{words.wish(wished, event.granted, isOver)}</p>}
+      {calledOff && <p>{words.calledOff(calledOff)}</p>}
+    </li>
+  );
+}
+
+function Coupons({ of }: { of: string }) {
+  const { data, isAway } = useLoaded<CustomerClaim[]>(
+    `/api/customers/${of}/claims`,
+    () => 3 * PACE,
+  );
+  return (
+    <Section title={text.areas.coupons} span={4}>
+      <ul class="stories">
+        {data?.map(({ name, validUntil, position, orderId }) => (
+          <li>
+            <h3>{name}</h3>
+            <p>
+              {orderId ? (
+                <>
+                  {words.couponUsed} <OrderLink id={orderId} />
+                </>
+              ) : Date.parse(validUntil) < now() ? (
+                words.couponEnded(day(validUntil))
+              ) : position ? (
+                words.couponAwaited(ordinal(position))
+              ) : (
+                words.couponValid(day(validUntil))
+              )}
+            </p>
+          </li>
+        ))}
+      </ul>
+      {isAway && <p role="status">{text.partAway}</p>}
+      {data?.length === 0 && <p class="soft">{words.noCoupons}</p>}
+    </Section>
+  );
+}

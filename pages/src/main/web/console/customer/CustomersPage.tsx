@@ -1,0 +1,105 @@
+import type { Order, PageOf } from "../../common/api";
+import { money } from "../../common/format";
+import type { Member } from "../../common/member";
+import { useQuery } from "../../common/router";
+import { SearchForm } from "../../common/SearchForm";
+import { useLoaded } from "../../common/useLoaded";
+import type { FoundCustomer } from "../api";
+import { Board, Table } from "../Board";
+import { OrderLink, winesOf } from "../order/OrdersPage";
+import { Rows } from "../Rows";
+import { Section } from "../Section";
+import { Since } from "../Since";
+import { may } from "../staff";
+import { text } from "../text";
+import { CustomerLink } from "./CustomerLink";
+
+const words = text.customers;
+
+/** Of each of the two searches. */
+const FOUND_MAX = 20;
+
+/** One search for whatever a caller names: an account, a delivery, or an order. */
+export function CustomersPage() {
+  const [query] = useQuery();
+  const q = query.get("q")?.trim().slice(0, 200);
+  return (
+    <Board title={text.areas.customers}>
+      <SearchForm label={text.find} hint={words.hint} />
+      {q ? <Found key={q} q={q} /> : <p class="soft">{words.howToFind}</p>}
+    </Board>
+  );
+}
+
+function Found({ q }: { q: string }) {
+  const search = new URLSearchParams({ q });
+  const ordersPath = `/api/orders?scope=all&size=10&${search}`;
+  const accounts = useLoaded<Member[]>(`/api/users/search?${search}`);
+  const recipients = useLoaded<FoundCustomer[]>(`/api/customers?${search}`);
+  // This search reads all orders, so it is left out for the name or address of a customer.
+  const mayBeOrder = !q.includes("@") && (/\d/.test(q) || accounts.data?.length === 0);
+  const orders = useLoaded<PageOf<Order>>(mayBeOrder ? ordersPath : undefined);
+  const asked = mayBeOrder ? [accounts, recipients, orders] : [accounts, recipients];
+  const lists = [accounts, recipients];
+  const found = new Map<string, Partial<FoundCustomer>>(
+    [...(accounts.data ?? []), ...(recipients.data ?? [])].map((it) => [it.id, it]),
+  );
+  const hasOrders = !!orders.data?.content.length;
+  return (
+    <>
+      {(found.size > 0 || !hasOrders) && (
+        <Section title={words.found}>
+          {found.size > 0 && (
+            <Table label={words.found}>
+              <thead>
+                <tr>
+                  {[text.name, text.address, words.delivery].map((title) => (
+                    <th scope="col">{title}</th>
+                  ))}
+                </tr>
+              </thead>
+              <tbody>
+                {[...found].map(([id, { name, email, recipient, phone }]) => (
+                  <tr key={id}>
+                    <td>
+                      <a href={`/console/customers/${id}`}>{name}</a>
+                    </td>
+                    <td>{email}</td>
+                    <td>{phone && `${recipient}, ${phone}`}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </Table>
+          )}
+          <p role="status" class="soft">
+            {asked.some(({ isAway }) => isAway)
+              ? text.partAway
+              : !asked.every(({ data }) => data)
+                ? text.checking
+                : found.size === 0
+                  ? words.none
+                  : lists.some(({ data }) => data?.length === FOUND_MAX) && words.more}
+          </p>
+        </Section>
+      )}
+      {hasOrders && (
+        <Rows<Order>
+          title={text.areas.orders}
+          path={ordersPath}
+          loaded={orders}
+          idOf={({ id }) => id}
+          columns={[
+            { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
+            { title: text.customer, cell: ({ customerId }) => <CustomerLink id={customerId!} /> },
+            { title: text.wine, cell: winesOf },
+            { title: text.state, cell: ({ status }) => text.orderStates[status] },
+            { title: text.total, cell: ({ total }) => money(total), isAmount: true },
+            { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
+          ]}
+          none={text.noOrders}
+          aside={may("orders") && <a href={`/console/orders?${search}`}>{text.all}</a>}
+        />
+      )}
+    </>
+  );
+}

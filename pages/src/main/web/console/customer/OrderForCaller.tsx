@@ -1,0 +1,155 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { NewOrder, Order, PageOf, Wine } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { Field, fieldsOf } from "../../common/Field";
+import { money } from "../../common/format";
+import type { Member } from "../../common/member";
+import { titleOf } from "../../common/pictures";
+import { postOnce } from "../../common/postOnce";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { OrderLink } from "../order/OrdersPage";
+import { Section } from "../Section";
+import { text } from "../text";
+import { storyOf } from "./story";
+
+const words = text.customers;
+
+type Line = { wine: Wine; quantity: number };
+
+/** Sets wine aside for a customer who calls. The customer pays in the shop's own pages. */
+export function OrderForCaller({ customer }: { customer: Member }) {
+  const [typed, setTyped] = useState("");
+  const [lines, setLines] = useState<Line[]>([]);
+  const [placed, setPlaced] = useState<string>();
+  const { isBusy, problem, run } = useAction();
+
+  const add = (wine: Wine) => {
+    setLines([...lines.filter((it) => it.wine.id !== wine.id), { wine, quantity: 1 }]);
+    setTyped("");
+    setPlaced(undefined);
+  };
+  const submit = (event: SubmitEvent) => {
+    const { couponCode, queue } = fieldsOf(event);
+    const body: NewOrder = {
+      lines: lines.map(({ wine, quantity }) => ({
+        productId: wine.id,
+        quantity,
+        shownPrice: wine.price,
+      })),
+      ...(couponCode && { couponCode }),
+      ...(queue && { whenOutOfStock: "RESERVE" }),
+    };
+    void run(async () => {
+      setPlaced((await postOnce<Order>(`/api/customers/${customer.id}/orders`, body)).id);
+      setLines([]);
+    });
+  };
+  const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);
+  const refusal = problem && words.refusals[problem.code];
+  return (
+    <Section title={words.orderFor} span={4}>
+      <Field
+        type="search"
+        label={text.findWine}
+        value={typed}
+        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+      />
+      {typed.trim() && <Wines q={typed} choose={add} />}
+      {lines.length > 0 && (
+        <form class="stack" onSubmit={submit}>
+          {lines.map((line) => (
+            <LineField
+              key={line.wine.id}
+              line={line}
+              change={(...next) => setLines(lines.flatMap((it) => (it === line ? next : it)))}
+            />
+          ))}
+          {isShort &&
+            (lines.length === 1 ? (
+              <label class="check">
+                <input type="checkbox" name="queue" />
+                <span>{words.queue}</span>
+              </label>
+            ) : (
+              <p class="notice warning">{words.tooFew}</p>
+            ))}
+          <Field name="couponCode" label={words.couponCode} maxLength={64} />
+          <label class="check">
+            <input type="checkbox" required />
+            <span>{words.asked(customer.name)}</span>
+          </label>
+          {refusal ? (
+            <p class="notice danger" role="alert">
+              {refusal}
+            </p>
+          ) : (
+            <Failure of={problem} />
+          )}
+          <button class="button primary" aria-disabled={isBusy}>
+            {words.place(money(lines.reduce((sum, it) => sum + it.wine.price * it.quantity, 0)))}
+          </button>
+        </form>
+      )}
+      <div role="status">{placed && <Placed key={placed} id={placed} />}</div>
+      <p class="soft">{words.orderDetail}</p>
+    </Section>
+  );
+}
+
+function Wines({ q, choose }: { q: string; choose: (wine: Wine) => void }) {
+  const { data } = useLoaded<PageOf<Wine>>(
+    `/api/products?${new URLSearchParams({ q, size: "6" })}`,
+  );
+  const wines = data?.content.filter(({ forSale }) => forSale !== false);
+  return wines?.length === 0 ? (
+    <p class="soft">{text.noWines}</p>
+  ) : (
+    <ul class="decisions">
+      {wines?.map((wine) => (
+        <li key={wine.id}>
+          <button class="link" type="button" onClick={() => choose(wine)}>
+            {titleOf(wine)}
+          </button>{" "}
+          <span class="soft">{words.priceAndStock(money(wine.price), wine.available)}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** @param change without a line to remove it */
+function LineField({ line, change }: { line: Line; change: (...next: Line[]) => void }) {
+  const { wine, quantity } = line;
+  const own = useRef<HTMLDivElement>(null);
+  // The button that has added this line is gone.
+  useEffect(() => own.current!.querySelector("input")!.focus(), []);
+  return (
+    <div class="row" ref={own}>
+      <Field
+        type="number"
+        label={titleOf(wine)}
+        hint={words.priceAndStock(money(wine.price), wine.available)}
+        min={1}
+        max={999}
+        required
+        value={quantity || ""}
+        onInput={({ currentTarget }) => change({ wine, quantity: Number(currentTarget.value) })}
+      />
+      <button class="link" type="button" onClick={() => change()}>
+        {words.removeLine}
+      </button>
+    </div>
+  );
+}
+
+function Placed({ id }: { id: string }) {
+  const { data } = useLoaded<Order>(`/api/orders/${id}`, ({ status }) =>
+    status === "PENDING" ? 500 : undefined,
+  );
+  return (
+    <p class="notice">
+      <OrderLink id={id} /> {data ? storyOf(data) : words.stories.PENDING}
+    </p>
+  );
+}

@@ -1,0 +1,95 @@
+/** Why an order or an entry ended as it did, in words that staff can read out. */
+
+import type { Order } from "../../common/api";
+import { day, deadline, isSameDay, milliseconds, ordinal, seconds } from "../../common/format";
+import { numbersOf } from "../../common/Parcels";
+import type { Attempt, Participation } from "../api";
+import { text } from "../text";
+
+const words = text.customers;
+
+const ENDED = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
+const UNPAID = ["PENDING", "RESERVED", "NOTPAYED", "PAYING"];
+
+export const lookOf = ({ status, refunded }: Order) =>
+  ENDED.includes(status) || refunded ? "ended" : UNPAID.includes(status) ? "warning" : "success";
+
+export function storyOf(order: Order): string {
+  if (order.refunded) return words.refunded;
+  if (order.hold && ["PREPARING", "READY"].includes(order.status)) {
+    return text.holdReasons[order.hold];
+  }
+  switch (order.status) {
+    case "RESERVED":
+      return words.waits(ordinal(order.position ?? 1));
+    case "NOTPAYED":
+      return words.toPay(deadline(order.paymentDueAt!));
+    case "TIMEOUT":
+      return words.notPaid(deadline(order.paymentDueAt ?? order.updatedAt));
+    case "PREPARING":
+      return order.packedAt ? words.packed : words.stories.PREPARING;
+    case "SHIPPING":
+      return order.shipment
+        ? words.shipped(order.shipment.carrier, numbersOf(order.shipment).join(", "))
+        : text.orderStates.SHIPPING;
+    case "READY":
+      return words.ready(deadline(order.pickup!.collectBy));
+    case "STOCK_OUT":
+    case "CANCELLED":
+      return order.reason === "OVERDUE" && order.pickup
+        ? words.notCollected(deadline(order.pickup.collectBy))
+        : words.endings[order.reason ?? "OPERATOR"];
+    default:
+      return words.stories[order.status];
+  }
+}
+
+/** With the day if it is not that of the opening. */
+const during = ({ opensAt }: Participation, at: string, format = seconds) =>
+  isSameDay(at, opensAt) ? format(at) : `${day(at)} ${format(at)}`;
+
+function storyOfAttempt(event: Participation, { result, at, position, lastSoldAt }: Attempt) {
+  // In a rush, the same second has winners and losers.
+  const format = lastSoldAt && seconds(lastSoldAt) === seconds(at) ? milliseconds : seconds;
+  const came = during(event, at, format);
+  switch (result) {
+    case "SOLD_OUT":
+      return `${words.soldOut(came)} ${lastSoldAt ? words.lastSold(during(event, lastSoldAt, format)) : ""}`;
+    case "WAITING":
+      return words.inQueue(came, ordinal(position!));
+    case "NOT_SERVED":
+      return words.notServed(came, ordinal(position!));
+    case "EVENT_NOT_OPEN":
+      return Date.parse(at) < Date.parse(event.opensAt)
+        ? words.tooEarly(came, seconds(event.opensAt))
+        : words.notOpen(came);
+    default:
+      return words.attempts[result](came);
+  }
+}
+
+/** Attempts and orders, oldest first. */
+export function stepsOf(event: Participation): { story: string; order?: Order }[] {
+  return [
+    ...event.attempts.map((it) => ({ at: it.at, story: storyOfAttempt(event, it) })),
+    ...event.orders.map((order) => ({
+      at: order.placedAt,
+      story: `${words.gotBottles(during(event, order.placedAt), bottlesIn([order]))} ${storyOf(order)}`,
+      order,
+    })),
+  ].toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at));
+}
+
+const bottlesIn = (orders: Order[]) =>
+  orders.flatMap(({ lines }) => lines).reduce((sum, { quantity }) => sum + quantity, 0);
+
+/** The short answer to "Do I get a bottle?". */
+export function verdictOf(event: Participation): [label: string, look: string] {
+  const bottles = (look: string) => bottlesIn(event.orders.filter((it) => lookOf(it) === look));
+  if (bottles("warning") > 0) return [words.verdicts.toPay(bottles("warning")), "warning"];
+  if (bottles("success") > 0) return [words.verdicts.bought(bottles("success")), "success"];
+  if (event.attempts.some(({ result }) => result === "WAITING")) {
+    return [text.entryOutcomes.WAITING, "warning"];
+  }
+  return event.isOver ? [words.verdicts.none, "ended"] : [words.verdicts.noneYet, ""];
+}
