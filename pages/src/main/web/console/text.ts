@@ -1538,8 +1538,8 @@ export const text = {
       "주문을 포장·발송·전달하고, 반품을 받고, 재고를 입고·정정합니다. 고객의 이름과 주소를 볼 수 있습니다. 가격은 바꿀 수 없고, 환불은 반품에 한합니다.",
     ),
     SUPPORT: t(
-      "Answers customers: sees their orders, payments and emails, cancels and refunds orders, downloads the accounts. Cannot ship, or change wines and prices.",
-      "고객 문의를 처리합니다. 주문·결제·메일을 보고, 주문을 취소·환불하고, 정산 자료를 내려받습니다. 발송하거나 와인과 가격을 바꿀 수는 없습니다.",
+      "Answers customers: sees their orders, payments and emails, places, cancels and refunds orders, downloads the accounts. Cannot ship, or change wines and prices.",
+      "고객 문의를 처리합니다. 주문·결제·메일을 보고, 주문을 대신 접수하거나 취소·환불하고, 정산 자료를 내려받습니다. 발송하거나 와인과 가격을 바꿀 수는 없습니다.",
     ),
     ADMIN: t(
       "May do everything: also wines and prices, releases, allocations, coupons and stuck orders. Gives and takes roles, yours too.",

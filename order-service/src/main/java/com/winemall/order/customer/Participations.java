@@ -59,6 +59,7 @@ class Participations {
                            or event.id in (select id
                                            from sale_event
                                            where opens_at <= :now and price is not null
+                                             and deleted_at is null
                                              and status not in ('SCHEDULED', 'ALLOTTING')
                                              and ends_at > :now::timestamptz - interval '30 days'
                                            order by opens_at desc
@@ -73,7 +74,7 @@ class Participations {
                                   and log.customer_id = :customer)
                         from allocation
                         join allocation_share share on share.allocation_id = allocation.id
-                        where customer_id = :customer and opened_at is not null
+                        where customer_id = :customer and opened_at is not null and deleted_at is null
                         order by opens_at desc
                         limit :max
                         """)
