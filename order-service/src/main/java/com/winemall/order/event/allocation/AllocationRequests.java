@@ -2,7 +2,6 @@ package com.winemall.order.event.allocation;
 
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.event.AgeSettings;
 import com.winemall.order.event.SaleEvents;
 import com.winemall.order.event.web.EventProblem;
 import com.winemall.order.member.AgeSettings;
