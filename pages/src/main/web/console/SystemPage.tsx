@@ -3,6 +3,7 @@ import { number, seconds, time } from "../common/format";
 import { Page } from "../common/Page";
 import { useLoaded } from "../common/useLoaded";
 import type { DeadLetter, Findings, Mail, Outcome, Summary } from "./api";
+import { AuditRule } from "./AuditRule";
 import { Chart } from "./Chart";
 import { letterColumns } from "./DeadLettersPage";
 import { Stuck } from "./order/OrdersPage";
@@ -111,8 +112,8 @@ export function SystemPage() {
               .toSorted((a, b) => Number(a.holds) - Number(b.holds))
               .slice(0, 3)
               .map(({ name, holds }) => (
-                <li class={holds ? "done" : ""} lang="en">
-                  {name}
+                <li class={holds ? "done" : ""}>
+                  <AuditRule name={name} />
                 </li>
               ))}
           </ul>
