@@ -9,7 +9,8 @@ public final class Rush {
     /// The longest that a message waits for the end of a rush.
     public static final Duration DELAY_MAX = Duration.ofSeconds(45);
 
-    private static final Duration OVER_AFTER = Duration.ofSeconds(1);
+    /// Longer than a pause of the crowd or of this JVM: what was sent cannot be called back.
+    private static final Duration OVER_AFTER = Duration.ofSeconds(3);
 
     private volatile long endNanos = System.nanoTime();
 
