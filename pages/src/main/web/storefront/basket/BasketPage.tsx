@@ -39,7 +39,9 @@ export function BasketPage() {
 }
 
 function Line({ line: { wine, quantity } }: { line: BasketLine }) {
-  const now = useLoaded<Wine>(`/api/products/${wine.id}`, () => 10_000).data ?? wine;
+  const { data, problem } = useLoaded<Wine>(`/api/products/${wine.id}`, () => 10_000);
+  const isDeleted = problem?.code === "PRODUCT_NOT_FOUND";
+  const now = data ?? (isDeleted ? { ...wine, available: 0, forSale: false } : wine);
   const text = messages.basket;
   return (
     <li class="line">

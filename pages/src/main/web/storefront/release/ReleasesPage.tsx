@@ -42,7 +42,8 @@ const LOOKS = {
 } satisfies Record<SaleEvent["status"], string>;
 
 function Row({ event }: { event: SaleEvent }) {
-  const { data: wine } = useLoaded<Wine>(`/api/products/${event.productId}`);
+  const { data: wine, problem } = useLoaded<Wine>(`/api/products/${event.productId}`);
+  if (problem?.code === "PRODUCT_NOT_FOUND") return null;
   const price = event.price ?? wine?.price;
   return (
     <li class="line">

@@ -71,9 +71,10 @@ public class MailRetention {
         jdbc.sql(
                         """
                         update mail
-                        set facts = ((facts::jsonb - 'deliveryAddress') #- '{contract,deliveryAddress}')::json
+                        set facts = ((facts::jsonb - 'deliveryAddress' - case when kind = 'ORDER_CANCELED' then 'message' else '' end)
+                                     #- '{contract,deliveryAddress}')::json
                         where customer_id = any(:customers::uuid[])
-                          and facts::text like '%"deliveryAddress"%'
+                          and (facts::text like '%"deliveryAddress"%' or kind = 'ORDER_CANCELED')
                         """)
                 .param("customers", texts(customers, id -> id))
                 .update();

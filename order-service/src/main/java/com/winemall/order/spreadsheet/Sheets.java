@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.poi.openxml4j.util.ZipSecureFile;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.poi.poifs.filesystem.FileMagic;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellType;
@@ -38,10 +38,8 @@ public final class Sheets {
 
     private static final int COLUMNS_MAX = 200;
 
-    static {
-        // A sheet is held in memory, at many times this size.
-        ZipSecureFile.setMaxEntrySize(4L * 1024 * 1024);
-    }
+    /// A workbook is held in memory, at many times this size.
+    private static final int UNPACKED_BYTES_MAX = 4 * 1024 * 1024;
 
     private Sheets() {}
 
@@ -51,6 +49,9 @@ public final class Sheets {
     public static List<Row> read(byte[] file) {
         try {
             var magic = FileMagic.valueOf(file);
+            if (magic == FileMagic.OOXML) {
+                requireSmall(file);
+            }
             var rows =
                     magic == FileMagic.OOXML || magic == FileMagic.OLE2
                             ? workbook(file)
@@ -58,11 +59,26 @@ public final class Sheets {
             return rows.stream()
                     .filter(row -> !row.cells().stream().allMatch(String::isEmpty))
                     .toList();
+        } catch (ProblemException e) {
+            throw e;
         } catch (IOException | RuntimeException _) {
             // POI reports a damaged file with many kinds of exception.
             throw ProblemException.invalid(
                     "body",
                     "cannot be read: save it as an Excel workbook without a password, or as CSV");
+        }
+    }
+
+    private static void requireSmall(byte[] workbook) throws IOException {
+        try (var parts = new ZipArchiveInputStream(new ByteArrayInputStream(workbook))) {
+            int left = UNPACKED_BYTES_MAX;
+            while (parts.getNextEntry() != null) {
+                left -= parts.readNBytes(left + 1).length;
+                if (left < 0) {
+                    throw ProblemException.invalid(
+                            "body", "is too large: save only the sheet with the tracking numbers");
+                }
+            }
         }
     }
 

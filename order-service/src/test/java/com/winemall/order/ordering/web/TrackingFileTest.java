@@ -84,4 +84,21 @@ class TrackingFileTest {
         assertThatThrownBy(() -> TrackingFile.read(file.getBytes(UTF_8), "CJ"))
                 .isInstanceOf(ProblemException.class);
     }
+
+    @Test
+    void a_workbook_whose_sheets_are_too_large_together_is_refused() throws IOException {
+        var file = new ByteArrayOutputStream();
+        try (var workbook = WorkbookFactory.create(true)) {
+            var row = workbook.createSheet().createRow(0);
+            for (int column = 0; column < 150; column++) {
+                row.createCell(column).setCellValue(column + " note".repeat(6_000));
+            }
+            workbook.write(file);
+        }
+
+        assertThatThrownBy(() -> TrackingFile.read(file.toByteArray(), "CJ"))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it -> assertThat(it.members().toString()).contains("too large"));
+    }
 }
