@@ -602,14 +602,20 @@ class ClaimIT {
                 redis.execute(
                         RedisScript.of(script("pool") + script("enter"), List.class),
                         PoolKeys.of(campaign.toString()),
+                        "a dead instance",
+                        "1",
                         customer.toString(),
+                        "pseudonym",
                         ids.next().toString(),
                         "",
                         "1",
                         "",
                         "ticket",
-                        "a dead instance");
-        return answer.getFirst().toString();
+                        "",
+                        "",
+                        "");
+        var reply = (List<?>) ((List<?>) answer.getLast()).getFirst();
+        return reply.getFirst().toString();
     }
 
     private static String script(String name) {

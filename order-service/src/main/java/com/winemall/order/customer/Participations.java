@@ -147,7 +147,7 @@ class Participations {
                                 order by number desc
                                 limit 1)
                         from event_entry
-                        where event_id = any(array(select id from sale_event))
+                        where event_id = any(array(select id from sale_event where deleted_at is null))
                           and customer_id = :customer
                           and outcome in ('SOLD_OUT', 'ALREADY_ENTERED', 'INELIGIBLE',
                                           'EVENT_NOT_OPEN', 'EVENT_CLOSED')
