@@ -35,13 +35,11 @@ final class OrderClient implements AutoCloseable {
 
     private static final String PAYMENT = "{\"method\":\"CARD\",\"token\":\"tok_ok\"}";
 
-    private final URI gateway;
     private final URI orders;
     private final HttpClient http;
     private final Map<String, Integer> wrong = new ConcurrentHashMap<>();
 
     OrderClient(URI gateway) {
-        this.gateway = gateway;
         this.orders = gateway.resolve("/api/orders");
         this.http =
                 HttpClient.newBuilder()
