@@ -114,7 +114,7 @@ function Content({ mail }: { mail: Mail }) {
   return (
     <>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-        <summary>{mail.subject ?? <code>{mail.kind}</code>}</summary>
+        <summary>{mail.subject ?? <span title={mail.kind}>{text.mailToCome}</span>}</summary>
         {data && (
           <pre class="wrapped" lang={mail.language} tabIndex={0}>
             {data.text}

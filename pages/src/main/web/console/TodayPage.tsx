@@ -200,7 +200,11 @@ function NextEvents({ events }: { events: SaleEvent[] | undefined }) {
           <li class="row">
             {may("events") ? <a href={`/console/events/${event.id}`}>{event.name}</a> : event.name}
             <span class="badge">{text.eventStates[event.status]}</span>
-            <span>{text.opensAt(day(event.startsAt), time(event.startsAt))}</span>
+            <span>
+              {event.status === "SCHEDULED"
+                ? text.opensAt(day(event.startsAt), time(event.startsAt))
+                : text.closesAt(day(event.endsAt), time(event.endsAt))}
+            </span>
             <span class="soft">{text.leftOf(event.remaining, event.quantity)}</span>
           </li>
         ))}

@@ -299,7 +299,7 @@ export const text = {
       toPay: (bottles: number) => t(`${bottles} to pay for`, `${bottles}병 결제 대기`),
       bought: (bottles: number) => t(`bought ${bottles}`, `${bottles}병 구매`),
       none: t("no bottle", "구매 못 함"),
-      noneYet: t("no bottle yet", "아직 구매 전"),
+      noneYet: t("no bottle so far", "현재까지 구매 못 함"),
     },
     gotBottles: (at: string, bottles: number) =>
       bottles > 0
@@ -701,8 +701,8 @@ export const text = {
   paymentsFile: t("Payments and refunds (Excel)", "결제·환불 내역 (엑셀)"),
   ordersFile: t("All orders (Excel)", "전체 주문 내역 (엑셀)"),
   accountsDetail: t(
-    "Payments and refunds count on the day that their money moved, orders on the day that they were placed.",
-    "결제와 환불은 처리된 날짜, 주문은 주문한 날짜 기준입니다.",
+    "Your accountant needs the payments and refunds. They count on the day that their money moved, orders on the day that they were placed.",
+    "세무 담당자에게는 결제·환불 내역을 보내십시오. 결제와 환불은 처리된 날짜, 주문은 주문한 날짜 기준입니다.",
   ),
 
   // Packing
@@ -760,6 +760,12 @@ export const text = {
   shipLater: t("Ship later, next order", "나중에 발송, 다음 주문"),
   nextOrder: t("Next order", "다음 주문"),
   noOtherOrder: t("That was the last one: back to the list", "마지막 주문입니다: 목록으로"),
+  leftOut: (order: string) =>
+    t(
+      `Order ${order} was cancelled meanwhile, and is left out.`,
+      `${order} 주문은 그사이 취소되어 제외했습니다.`,
+    ),
+  mailToCome: t("Not written yet", "발송 전"),
   cancelledMeanwhile: t(
     "This order was cancelled. Do not send it; put its bottles back on the shelf.",
     "취소된 주문입니다. 발송하지 말고 와인을 제자리에 돌려놓으세요.",

@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import type { Order, Wine } from "../../common/api";
 import { now } from "../../common/clock";
 import { day, deadline, longDay, money, ordinal, time } from "../../common/format";
@@ -22,6 +23,7 @@ const words = text.customers;
 /** All that staff need while a customer is on the phone. */
 export function CustomerPage({ id }: { id: string }) {
   const { data: member, problem, isAway } = useLoaded<Member>(`/api/users/${id}`, () => PACE);
+  const [placed, setPlaced] = useState(0);
   if (!member && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
   return (
     <Board
@@ -39,8 +41,12 @@ export function CustomerPage({ id }: { id: string }) {
     >
       {member && !member.emailConfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
       <Events of={id} />
-      {member?.emailConfirmed && <OrderForCaller customer={member} />}
+      {member?.emailConfirmed && (
+        <OrderForCaller customer={member} onPlaced={() => setPlaced(placed + 1)} />
+      )}
       <Rows<Order>
+        // Drawn anew, or the order that was just placed would wait behind "+1".
+        key={placed}
         title={text.areas.orders}
         path={`/api/customers/${id}/orders?size=10`}
         idOf={({ id }) => id}

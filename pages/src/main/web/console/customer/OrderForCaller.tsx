@@ -18,7 +18,7 @@ const words = text.customers;
 type Line = { wine: Wine; quantity: number };
 
 /** Sets wine aside for a customer who calls. The customer pays in the shop's own pages. */
-export function OrderForCaller({ customer }: { customer: Member }) {
+export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPlaced: () => void }) {
   const [typed, setTyped] = useState("");
   const [lines, setLines] = useState<Line[]>([]);
   const [placed, setPlaced] = useState<string>();
@@ -43,6 +43,7 @@ export function OrderForCaller({ customer }: { customer: Member }) {
     void run(async () => {
       setPlaced((await postOnce<Order>(`/api/customers/${customer.id}/orders`, body)).id);
       setLines([]);
+      onPlaced();
     });
   };
   const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);

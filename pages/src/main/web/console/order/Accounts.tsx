@@ -5,11 +5,15 @@ import { download } from "../download";
 import { Section } from "../Section";
 import { text } from "../text";
 
-/** The files of a period; at first of the last month. */
+/** From this day on, the month to be closed is the present one. */
+const CLOSING_FROM = 25;
+
+/** The files of a period; at first of the month that is to be closed. */
 export function Accounts() {
   const { isBusy, problem, run } = useAction();
   const today = new Date();
-  const lastDay = new Date(Date.UTC(today.getFullYear(), today.getMonth(), 0)).toISOString();
+  const nextMonth = today.getMonth() + (today.getDate() >= CLOSING_FROM ? 1 : 0);
+  const lastDay = new Date(Date.UTC(today.getFullYear(), nextMonth, 0)).toISOString();
   const save = (event: SubmitEvent) => {
     const { from, until } = fieldsOf(event);
     const file = (event.submitter as HTMLButtonElement).value;

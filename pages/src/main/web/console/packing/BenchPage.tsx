@@ -215,12 +215,39 @@ function Outcome({ order }: { order: Order }) {
               )}
       </p>
       {shipment && <Parcels of={shipment} />}
+      <LeftOut after={order} />
       <div class="row">
         <Next after={order} label={text.nextOrder} look="primary" />
       </div>
       <ScanField label={text.scanSlip} isFocused />
     </>
   );
+}
+
+/** The orders that have waited since this document was opened. */
+const seen = new Set<string>();
+
+/** Names those of them that were cancelled: the next order would skip them without a word. */
+function LeftOut({ after }: { after: Order }) {
+  const waiting = useLoaded<PageOf<Order>>(WAITING).data?.content;
+  if (!waiting) return null;
+  const gone = [...seen].filter((id) => id !== after.id && !waiting.some((it) => it.id === id));
+  waiting.forEach(({ id }) => seen.add(id));
+  return (
+    <>
+      {gone.map((id) => (
+        <IfCancelled key={id} id={id} />
+      ))}
+    </>
+  );
+}
+
+function IfCancelled({ id }: { id: string }) {
+  const { data: order } = useLoaded<Order>(`/api/orders/${id}`);
+  if (order && order.status !== "CANCELLED" && order.status !== "PREPARING") seen.delete(id);
+  return order?.status === "CANCELLED" ? (
+    <p class="notice warning">{text.leftOut(shortId(id))}</p>
+  ) : null;
 }
 
 function Next({ after, label, look = "" }: { after: Order; label: string; look?: string }) {

@@ -143,6 +143,19 @@ class PackingPagesIT {
     }
 
     @Test
+    void an_order_that_is_cancelled_before_its_turn_is_named(Page page) {
+        shop.change(shop.orders.get(SENT), "CANCELLED", "CUSTOMER_REQUEST");
+        open(page, "/console/packing/" + SENT);
+        link(page, "Next order").click();
+        assertThat(heading(page, "Pack order FFFF FFFE")).isVisible();
+        shop.change(shop.orders.get(COLLECTED), "CANCELLED", "CUSTOMER_REQUEST");
+
+        page.goBack();
+
+        assertThat(page.getByText("Order FFFF FFFE was cancelled meanwhile")).isVisible();
+    }
+
+    @Test
     void the_list_says_what_has_become_of_an_order_that_has_left_it(Page page) {
         open(page, "/console/packing");
         assertThat(page.getByLabel("Tracking number")).isVisible();
