@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useRef } from "preact/hooks";
 import { messages } from "../../messages";
 import type { Api, OwnAllocation, PageOf, SaleEvent, Wine } from "../../common/api";
 import { Page } from "../../common/Page";
@@ -69,39 +69,20 @@ export function ShelfPage() {
             {text.none} <a href="/">{text.showAll}</a>
           </p>
         )}
-        <Shelf wines={content} releases={releases} Heading={next ? "h3" : "h2"} />
+        <ul class="shelf">
+          {content.map((wine) => (
+            <ProductCard
+              key={wine.id}
+              Heading={next ? "h3" : "h2"}
+              wine={wine}
+              release={releases.find(({ productId }) => productId === wine.id)}
+            />
+          ))}
+        </ul>
         {page.totalPages > 1 && <Pagination number={page.number} pages={page.totalPages} />}
       </section>
     </Page>
   );
-}
-
-type ShelfProps = { wines: Wine[]; releases: SaleEvent[]; Heading: "h2" | "h3" };
-
-/** False once all cards were drawn: a page that is returned to needs its height at once. */
-let isFirstShelf = true;
-
-/** The first shelf is drawn a screenful at a time, so that a slow phone reacts meanwhile. */
-function Shelf({ wines, releases, Heading }: ShelfProps) {
-  const screenful = Math.ceil(innerWidth / 110);
-  const [drawn, setDrawn] = useState(screenful);
-  useEffect(() => {
-    if (drawn >= wines.length) isFirstShelf = false;
-    else if (isFirstShelf) setDrawn(drawn + screenful);
-  }, [drawn, wines]);
-  const cards = useMemo(
-    () =>
-      wines.map((wine) => (
-        <ProductCard
-          key={wine.id}
-          Heading={Heading}
-          wine={wine}
-          release={releases.find(({ productId }) => productId === wine.id)}
-        />
-      )),
-    [wines, releases, Heading],
-  );
-  return <ul class="shelf">{isFirstShelf ? cards.slice(0, drawn) : cards}</ul>;
 }
 
 function Pagination({ number, pages }: { number: number; pages: number }) {
