@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
             "winemall.limits.ordinary.address.rate=1000"
         })
 @ExtendWith(Chromium.class)
-@Tag("slow")
+@Tag("nightly")
 class PossibleOrdersIT {
 
     /// What is shown for a value that a page expected and did not get.

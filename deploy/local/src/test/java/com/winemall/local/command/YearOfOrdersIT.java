@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Runs last, by its name: the mall's audit does not hold afterwards.
 @Tag(OpenMall.ONE_PROCESS)
 @ExtendWith(Chromium.class)
-@Tag("slow")
+@Tag("nightly")
 class YearOfOrdersIT {
 
     private static final String SHOP = "http://localhost:8080";
