@@ -11,7 +11,6 @@ import com.winemall.order.event.EventCache;
 import com.winemall.order.member.AgeSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.AdultsOnly;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -44,7 +43,7 @@ class EntryBatchController {
     private final EntryAnswers answers;
     private final JwtDecoder tokens;
     private final JsonMapper json;
-    private final boolean isForAdultsOnly;
+    private final AgeSettings age;
 
     EntryBatchController(
             EnterEventHandler entering,
@@ -62,7 +61,7 @@ class EntryBatchController {
         this.answers = answers;
         this.tokens = tokens;
         this.json = json;
-        this.isForAdultsOnly = age.adultCheck() != AdultsOnly.OFF;
+        this.age = age;
     }
 
     /// Tokens are verified and receipts are signed in parallel, because that is most of the work.
@@ -115,7 +114,7 @@ class EntryBatchController {
             return Optional.empty();
         }
         if (!caller.emailConfirmed()
-                || (isForAdultsOnly && !caller.adult())
+                || !age.allowsOrdering(caller.adult())
                 || entry.quantity() < 1) {
             return Optional.empty();
         }
