@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -131,19 +132,17 @@ class EntryBatches {
     private Optional<Verified> verified(Waiting waiting) {
         try {
             return waiting.entry()
-                    .map(entry ->
-                            new Verified(
-                                    waiting,
-                                    entry.rehearsal()
-                                            ? new Client(
-                                                    rehearsal.verify().getSubject(),
-                                                    REHEARSAL_ADDRESS)
-                                            : Client.of(
-                                                    waiting.request(),
-                                                    tokens.decode(entry.token()).getSubject())));
+                    .map(entry -> new Verified(waiting, clientOf(waiting.request(), entry)));
         } catch (JwtException _) {
             return Optional.empty();
         }
+    }
+
+    /// @throws JwtException if the token is invalid, or cannot be verified now
+    private Client clientOf(ServerHttpRequest request, Entry entry) {
+        return entry.rehearsal()
+                ? new Client(rehearsal.verify().getSubject(), REHEARSAL_ADDRESS)
+                : Client.of(request, tokens.decode(entry.token()).getSubject());
     }
 
     private List<Reply> call(List<Entry> entries) {
