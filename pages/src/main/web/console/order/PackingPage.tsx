@@ -11,7 +11,7 @@ import { call, get, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { download } from "../download";
-import { allOrders, benchOf } from "../packing/orders";
+import { allOrders, benchOf, isToGiveOut } from "../packing/orders";
 import { Steps } from "../packing/Steps";
 import { Rows, type Column } from "../Rows";
 import { Since } from "../Since";
@@ -83,7 +83,7 @@ export function PackingPage() {
     title: text.pack,
     cell: (row, update, isOver) => {
       const order = changed[row.id] ?? row;
-      if (isOver || order.status !== "PREPARING" || order.hold) return null;
+      if (isOver || !isToGiveOut(order)) return null;
       const markPacked = () => attempt(row.id, async () => update(await pack(row)));
       return (
         <div class="row">

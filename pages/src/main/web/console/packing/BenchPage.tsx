@@ -144,6 +144,7 @@ function useWines({ lines }: Order): Wine[] {
 function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boolean }) {
   const form = useRef<HTMLFormElement>(null);
   const [numbers, setNumbers] = useState([""]);
+  const waiting = useWaiting();
   useEffect(() => {
     const fields = form.current!.querySelectorAll<HTMLElement>(".tracking-number");
     if (isFocused || numbers.length > 1) fields[fields.length - 1]!.focus();
@@ -191,7 +192,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
           <button class="button" type="button" onClick={() => setNumbers([...numbers, ""])}>
             {text.anotherParcel}
           </button>
-          <Next after={order} label={text.shipLater} />
+          <Next waiting={waiting} after={order} label={text.shipLater} />
         </div>
       </form>
     </>
@@ -201,6 +202,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
 /** Why there is nothing to pack, and the way to the next order. */
 function Outcome({ order }: { order: Order }) {
   const { status, hold, shipment, refunded } = order;
+  const waiting = useWaiting();
   const isStopped = status === "CANCELLED" || (hold && status === "PREPARING");
   return (
     <>
@@ -215,21 +217,24 @@ function Outcome({ order }: { order: Order }) {
               )}
       </p>
       {shipment && <Parcels of={shipment} />}
-      <LeftOut after={order} />
+      <LeftOut waiting={waiting} after={order} />
       <div class="row">
-        <Next after={order} label={text.nextOrder} look="primary" />
+        <Next waiting={waiting} after={order} label={text.nextOrder} look="primary" />
       </div>
       <ScanField label={text.scanSlip} isFocused />
     </>
   );
 }
 
+type Queue = { waiting: Order[] | undefined; after: Order };
+
+const useWaiting = () => useLoaded<PageOf<Order>>(WAITING).data?.content;
+
 /** The orders that have waited since this document was opened. */
 const seen = new Set<string>();
 
 /** Names those of them that were cancelled: the next order would skip them without a word. */
-function LeftOut({ after }: { after: Order }) {
-  const waiting = useLoaded<PageOf<Order>>(WAITING).data?.content;
+function LeftOut({ waiting, after }: Queue) {
   if (!waiting) return null;
   const gone = [...seen].filter((id) => id !== after.id && !waiting.some((it) => it.id === id));
   waiting.forEach(({ id }) => seen.add(id));
@@ -250,8 +255,7 @@ function IfCancelled({ id }: { id: string }) {
   ) : null;
 }
 
-function Next({ after, label, look = "" }: { after: Order; label: string; look?: string }) {
-  const waiting = useLoaded<PageOf<Order>>(WAITING).data?.content;
+function Next({ waiting, after, label, look = "" }: Queue & { label: string; look?: string }) {
   if (!waiting) return null;
   const next = nextOf(waiting, after);
   return (
