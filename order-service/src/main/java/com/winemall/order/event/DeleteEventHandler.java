@@ -26,7 +26,7 @@ public class DeleteEventHandler {
     }
 
     public Outcome handle(EventId id) {
-        var event = events.lock(id).flatMap(_ -> events.findUndeleted(id)).orElse(null);
+        var event = events.lockUndeleted(id).orElse(null);
         if (event == null) {
             return Outcome.UNKNOWN_EVENT;
         }

@@ -93,7 +93,7 @@ public class RunEventHandler {
     /// @param change of the current plan; if it throws, the event stays as it is
     public Optional<Outcome> change(EventId id, UnaryOperator<EventPlan> change) {
         return transaction
-                .execute(_ -> events.lock(id).map(event -> change(event, change)))
+                .execute(_ -> events.lockUndeleted(id).map(event -> change(event, change)))
                 .map(outcome ->
                         switch (outcome) {
                             case Outcome.Done _ -> new Outcome.Done(awaitEarmark(id));
@@ -175,7 +175,7 @@ public class RunEventHandler {
     /// Opens an event before its planned start, and waits for product-service's answer.
     public Optional<Outcome> open(EventId id) {
         return transaction
-                .execute(_ -> events.lock(id).map(this::begin))
+                .execute(_ -> events.lockUndeleted(id).map(this::begin))
                 .map(started ->
                         started instanceof Outcome.NoAnswer
                                 ? outcome(cache.await(id, this::isDecided, times.openTimeout()))
@@ -242,7 +242,7 @@ public class RunEventHandler {
     /// meanwhile, its pool stays closed.
     private Optional<Outcome> whileOpen(EventId id, String what, Consumer<UUID> command) {
         return transaction
-                .execute(_ -> events.lock(id))
+                .execute(_ -> events.lockUndeleted(id))
                 .map(event -> {
                     if (event.status() != EventStatus.OPEN) {
                         return new Outcome.WrongStatus(event);
@@ -257,7 +257,7 @@ public class RunEventHandler {
     /// any.
     public Optional<Outcome> close(EventId id) {
         return transaction.execute(_ ->
-                events.lock(id)
+                events.lockUndeleted(id)
                         .map(event -> {
                             if (event.status() == EventStatus.OPEN) {
                                 pools.close(id.value());

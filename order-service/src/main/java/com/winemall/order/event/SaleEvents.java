@@ -31,6 +31,10 @@ public interface SaleEvents {
 
     Optional<SaleEvent> findUndeleted(EventId id);
 
+    default Optional<SaleEvent> lockUndeleted(EventId id) {
+        return lock(id).flatMap(_ -> findUndeleted(id));
+    }
+
     /// Takes a locked event out of [#findUndeleted], [#page] and [#count].
     void markDeleted(EventId id, Instant now);
 

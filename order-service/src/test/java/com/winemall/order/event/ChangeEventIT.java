@@ -224,6 +224,11 @@ class ChangeEventIT {
         assertThat(view(event).path("code").asString()).isEqualTo("EVENT_NOT_FOUND");
         assertThat(enter(event).path("code").asString()).isEqualTo("EVENT_NOT_FOUND");
         assertThat(delete(event)).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(List.of("open", "pause", "resume", "close"))
+                .map(command ->
+                        send(HttpMethod.POST, "/api/events/" + event + "/" + command, null, admin))
+                .map(answer -> answer.path("code").asString())
+                .containsOnly("EVENT_NOT_FOUND");
     }
 
     @Test
