@@ -6060,6 +6060,7 @@ components:
           - NO_CARRIER
           - TOO_MANY_PARCELS
           - SHIPPED_OTHERWISE
+          - WITHDRAWN
           - WRONG_STATUS
           - ON_HOLD
           - PICKUP

@@ -810,6 +810,10 @@ export const text = {
       "It was shipped under another number. Correct that on the order's page.",
       "다른 운송장으로 발송된 주문입니다. 주문 화면에서 수정하세요.",
     ),
+    WITHDRAWN: t(
+      "Its shipment with this number was withdrawn. If it has left now, ship it on the order's page.",
+      "이 운송장의 발송은 취소되었습니다. 실제로 발송했다면 주문 화면에서 발송 처리하세요.",
+    ),
     WRONG_STATUS: t("It is not waiting to be shipped.", "발송할 수 있는 상태가 아닙니다."),
     ON_HOLD: t("It is on hold. Do not send it.", "보류된 주문입니다. 발송하지 마세요."),
     PICKUP: t("Its customer picks it up.", "방문 수령 주문입니다."),

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's order. Only the transaction that has locked it changes it, through [LockedOrder].
@@ -29,6 +30,7 @@ public final class Order {
     private Instant updatedAt;
     private @Nullable Fulfilment fulfilment;
     private @Nullable Shipment shipment;
+    private List<String> withdrawnNumbers = List.of();
     private @Nullable Pickup pickup;
     private @Nullable Instant receivedAt;
     private @Nullable FulfilmentHold hold;
@@ -51,6 +53,7 @@ public final class Order {
         sagaVersion = progress.sagaVersion;
         fulfilment = handover.fulfilment;
         shipment = handover.shipment;
+        withdrawnNumbers = handover.withdrawnNumbers;
         pickup = handover.pickup;
         receivedAt = handover.receivedAt;
         hold = handover.hold;
@@ -87,6 +90,7 @@ public final class Order {
                 new Handover(
                         fulfilment,
                         shipment,
+                        withdrawnNumbers,
                         pickup,
                         receivedAt,
                         hold,
@@ -298,6 +302,9 @@ public final class Order {
     }
 
     void withdrawShipment(Instant now) {
+        var numbers = Objects.requireNonNull(shipment).trackingNumbers();
+        withdrawnNumbers =
+                Stream.concat(withdrawnNumbers.stream(), numbers.stream()).distinct().toList();
         shipment = null;
         move(OrderStatus.PREPARING, null, now);
     }
@@ -502,6 +509,11 @@ public final class Order {
         return shipment;
     }
 
+    /// The tracking numbers of all shipments that were withdrawn.
+    public List<String> withdrawnNumbers() {
+        return withdrawnNumbers;
+    }
+
     public @Nullable Pickup pickup() {
         return pickup;
     }
@@ -578,6 +590,7 @@ public final class Order {
     public record Handover(
             @Nullable Fulfilment fulfilment,
             @Nullable Shipment shipment,
+            List<String> withdrawnNumbers,
             @Nullable Pickup pickup,
             @Nullable Instant receivedAt,
             @Nullable FulfilmentHold hold,

@@ -288,7 +288,8 @@ class LiveSessionTest {
                         new Bill(List.of(), 0, 0, 0),
                         new Order.Progress(
                                 status, reason, position, null, null, null, 0, version, NOW),
-                        new Order.Handover(null, null, null, null, null, null, null, false)));
+                        new Order.Handover(
+                                null, null, List.of(), null, null, null, null, null, false)));
     }
 
     private static final class Endings implements LiveSession.Listener {

@@ -93,6 +93,17 @@ class ShipmentImportIT {
     }
 
     @Test
+    void an_old_file_does_not_undo_the_withdrawal_of_a_shipment() {
+        var order = shop.paid();
+        assertThat(resultOf(order, "CJ", "1")).isEqualTo("SHIPPED");
+        http.delete().uri("/api/orders/" + order + "/shipment").exchange().expectStatus().isOk();
+
+        assertThat(resultOf(order, "CJ", "1")).isEqualTo("WITHDRAWN");
+        assertThat(shop.get(order).text("status")).isEqualTo("PREPARING");
+        assertThat(resultOf(order, "CJ", "2")).isEqualTo("SHIPPED");
+    }
+
+    @Test
     void the_packing_list_is_read_back_with_the_numbers_filled_in() throws IOException {
         var order = shop.paid();
         var list =

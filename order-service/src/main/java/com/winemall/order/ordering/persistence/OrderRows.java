@@ -44,7 +44,7 @@ final class OrderRows {
             cancel_note, carrier, tracking_number, due_at, saga_version, version, placed_at,
             updated_at, traceparent, fulfilment, pickup, terms_version, received_at, hold,
             reservation_seconds, delivery_note, address_changed_at, packed_at, parcels, refunded,
-            cancel_message
+            cancel_message, withdrawn_numbers
             """;
 
     /// Lines of older orders lack the newer fields.
@@ -132,6 +132,13 @@ final class OrderRows {
                                     "parcels",
                                     "jsonb",
                                     it -> json(convert(it.shipment(), Shipment::parcels))),
+                            column(
+                                    "withdrawn_numbers",
+                                    "jsonb",
+                                    it ->
+                                            it.withdrawnNumbers().isEmpty()
+                                                    ? null
+                                                    : json(it.withdrawnNumbers())),
                             column("fulfilment", "jsonb", OrderRows::fulfilmentJson),
                             column("delivery_note", "text", OrderRows::note),
                             column("address_changed_at", "timestamptz", Order::addressChangedAt),
@@ -201,11 +208,13 @@ final class OrderRows {
 
     private static Order.Handover handover(ResultSet row) throws SQLException {
         var note = row.getString("delivery_note");
+        var withdrawn = row.getString("withdrawn_numbers");
         return new Order.Handover(
                 convert(
                         row.getString("fulfilment"),
                         it -> JSON.readValue(it, Fulfilment.class).withNote(note)),
                 shipment(row),
+                withdrawn == null ? List.of() : List.of(JSON.readValue(withdrawn, String[].class)),
                 convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class)),
                 instantOrNull(row, "received_at"),
                 convert(row.getString("hold"), FulfilmentHold::valueOf),

@@ -11,6 +11,7 @@ import com.winemall.order.ordering.web.FulfilmentController.NewShipment;
 import com.winemall.starter.web.Caller;
 import jakarta.validation.constraints.Size;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +118,8 @@ class ShipmentImportController {
                 .toList();
     }
 
-    /// A file adds parcels, but never replaces one: it may be yesterday's.
+    /// A file adds parcels, but neither replaces one nor undoes a withdrawal: it may be
+    /// yesterday's.
     private static Result ship(LockedOrder locked, Order.Shipment shipment) {
         var before = locked.order().shipment();
         if (before != null && before.trackingNumbers().containsAll(shipment.trackingNumbers())) {
@@ -125,6 +127,11 @@ class ShipmentImportController {
         }
         if (before != null && !shipment.includes(before)) {
             return Result.SHIPPED_OTHERWISE;
+        }
+        if (before == null
+                && !Collections.disjoint(
+                        locked.order().withdrawnNumbers(), shipment.trackingNumbers())) {
+            return Result.WITHDRAWN;
         }
         return switch (locked.fulfilment().ship(shipment)) {
             case Outcome.Done _ -> Result.SHIPPED;
@@ -179,6 +186,8 @@ class ShipmentImportController {
         NO_CARRIER,
         TOO_MANY_PARCELS,
         SHIPPED_OTHERWISE,
+        /// Staff have withdrawn a shipment with this number.
+        WITHDRAWN,
         WRONG_STATUS,
         ON_HOLD,
         PICKUP,
