@@ -3,10 +3,15 @@ package com.winemall.order.customer;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Order;
 import com.winemall.order.customer.Participation.Attempt;
 import com.winemall.order.customer.Participation.OfferedShare;
 import com.winemall.order.customer.Participation.Result;
@@ -16,9 +21,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -173,7 +180,8 @@ class Participations {
     /// The order for a wish that staff granted has no event of its own.
     private Map<UUID, List<OrderView>> orders(CustomerId customer) {
         var events =
-                jdbc.sql(
+                jdbc
+                        .sql(
                                 """
                                 select customer_order.id,
                                        coalesce(customer_order.event_id, wish.event_id) as event_id
@@ -189,12 +197,14 @@ class Participations {
                                 Map.entry(
                                         new OrderId(row.getObject("id", UUID.class)),
                                         row.getObject("event_id", UUID.class)))
-                        .list();
-        Map<UUID, List<OrderView>> views = new HashMap<>();
-        for (var it : events.reversed()) {
-            views.computeIfAbsent(it.getValue(), _ -> new ArrayList<>())
-                    .add(OrderView.forStaff(orders.find(it.getKey()).orElseThrow()));
-        }
-        return views;
+                        .list()
+                        .stream()
+                        .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return orders.findAll(events.keySet()).stream()
+                .sorted(Comparator.comparing(Order::placedAt))
+                .collect(
+                        groupingBy(
+                                order -> Objects.requireNonNull(events.get(order.id())),
+                                mapping(OrderView::forStaff, toList())));
     }
 }

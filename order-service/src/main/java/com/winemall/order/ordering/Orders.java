@@ -32,6 +32,9 @@ public interface Orders {
     /// Has no effect if the order has a version already.
     void rememberTerms(OrderId id, String version);
 
+    /// Unknown ids are left out.
+    List<Order> findAll(Set<OrderId> ids);
+
     Optional<Order> find(OrderId id);
 
     /// A customer's orders, newest first.

@@ -123,6 +123,17 @@ class JdbcOrders implements Orders {
     }
 
     @Override
+    public List<Order> findAll(Set<OrderId> ids) {
+        return jdbc.sql(
+                        "select "
+                                + OrderRows.COLUMNS
+                                + " from customer_order where id = any(:ids::uuid[])")
+                .param("ids", texts(ids, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
     public Optional<Order> find(OrderId id) {
         return jdbc.sql("select " + OrderRows.COLUMNS + " from customer_order where id = :id")
                 .param("id", id.value())
