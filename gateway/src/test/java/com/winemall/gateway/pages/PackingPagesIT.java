@@ -130,6 +130,22 @@ class PackingPagesIT {
     }
 
     @Test
+    void an_order_is_packed_and_shipped_with_the_keyboard_alone(Page page) {
+        open(page, "/console/packing");
+        var keys = new Keys(page);
+
+        keys.type(page.getByLabel("scan a slip"), "0A1B2C3D");
+        keys.send();
+        keys.press(page.getByLabel("Almaviva"), "Space");
+        keys.press(page.getByLabel("Cloudy Bay"), "Space");
+        keys.type(page.getByLabel("Tracking number"), "7001");
+        keys.type(page.getByLabel("Carrier"), "CJ");
+        keys.enter(page.locator("main button:has-text('Ship')"));
+
+        assertThat(link(page, "Track the parcel")).hasCount(1);
+    }
+
+    @Test
     void an_order_that_is_cancelled_while_it_is_packed_says_so(Page page) {
         open(page, "/console/packing/" + SENT);
         page.getByLabel("Almaviva").check();
