@@ -1088,6 +1088,9 @@ components:
           changedAt:
             type: string
             format: date-time
+          deliveryAddress:
+            type: string
+            description: "as in [Purchase]; absent from services of the version before"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1103,6 +1106,14 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             byStaff: true
             changedAt: "2026-01-02T03:04:05.006007Z"
+        - name: address
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 6
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            byStaff: true
+            changedAt: "2026-01-02T03:04:05.006007Z"
+            deliveryAddress: "1 Sejong-daero, Seoul 04524"
     OrderShipped:
       name: OrderShipped
       description: The order was handed to the carrier. Sent again when a parcel is added.
@@ -1411,6 +1422,9 @@ components:
           message:
             type: string
             description: what staff wrote for the customer
+          inFull:
+            type: boolean
+            description: "true if, with all refunds so far, nothing of the payment is kept; else absent"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1435,6 +1449,7 @@ components:
             refundedAt: "2026-01-02T03:04:05.006007Z"
             settlement: Bank transfer
             message: We are sorry about the cork
+            inFull: true
     RefundFailed:
       name: RefundFailed
       description: The payment provider cannot make a refund. Staff have to settle it.

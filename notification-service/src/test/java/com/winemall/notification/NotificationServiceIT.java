@@ -3,6 +3,7 @@ package com.winemall.notification;
 import static com.winemall.test.TestTokens.admin;
 import static com.winemall.test.TestTokens.customer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.github.f4b6a3.uuid.UuidCreator;
@@ -263,15 +264,18 @@ class NotificationServiceIT {
     @Test
     void each_change_of_the_address_is_a_mail_once() {
         USERS.send(registered("Jane", "en"));
-        var own = new AddressChanged(order, 6, customer, false, DUE);
+        var own = new AddressChanged(order, 6, customer, false, DUE, null);
 
-        List.of(own, own, new AddressChanged(order, 7, customer, true, DUE)).forEach(ORDERS::send);
+        List.of(own, own, new AddressChanged(order, 7, customer, true, DUE, "2 Sejong-daero"))
+                .forEach(ORDERS::send);
 
         await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
         assertThat(SES.mailsTo(address))
-                .extracting(mail -> mail.text().contains("Our staff changed"))
-                .containsExactlyInAnyOrder(true, false);
+                .extracting(
+                        mail -> mail.text().contains("Our staff changed"),
+                        mail -> mail.text().contains("Deliver to: 2 Sejong-daero"))
+                .containsExactlyInAnyOrder(tuple(true, true), tuple(false, false));
     }
 
     @Test

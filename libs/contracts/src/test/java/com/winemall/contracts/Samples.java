@@ -285,7 +285,11 @@ final class Samples {
                 "bare",
                 new OrderShipped(
                         ORDER, 6, CUSTOMER, "CJ Logistics", "5812-0034-7719", AT, null, null));
-        add(Topics.ORDER_EVENTS, new AddressChanged(ORDER, 6, CUSTOMER, true, AT));
+        add(Topics.ORDER_EVENTS, new AddressChanged(ORDER, 6, CUSTOMER, true, AT, null));
+        add(
+                Topics.ORDER_EVENTS,
+                "address",
+                new AddressChanged(ORDER, 6, CUSTOMER, true, AT, "1 Sejong-daero, Seoul 04524"));
         add(Topics.ORDER_EVENTS, new ShipmentWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(Topics.ORDER_EVENTS, new OrderDelivered(ORDER, 7, CUSTOMER, AT));
         add(
@@ -301,7 +305,9 @@ final class Samples {
                         AT,
                         AT));
         add(Topics.ORDER_EVENTS, new OrderCollected(ORDER, 7, CUSTOMER, AT));
-        add(Topics.ORDER_EVENTS, new OrderRefunded(ORDER, 8, CUSTOMER, 939_000, AT, null, null));
+        add(
+                Topics.ORDER_EVENTS,
+                new OrderRefunded(ORDER, 8, CUSTOMER, 939_000, AT, null, null, null));
         add(
                 Topics.ORDER_EVENTS,
                 "settled",
@@ -312,7 +318,8 @@ final class Samples {
                         939_000,
                         AT,
                         "Bank transfer",
-                        "We are sorry about the cork"));
+                        "We are sorry about the cork",
+                        true));
         add(
                 Topics.ORDER_EVENTS,
                 new RefundFailed(ORDER, 9, 939_000, "expired_or_canceled_card", true, AT));

@@ -261,7 +261,9 @@ public sealed interface MailContent {
     }
 
     /// @param byStaff else by the customer
-    record AddressChanged(OrderId orderId, boolean byStaff) implements AboutOrder {}
+    /// @param deliveryAddress absent if it cannot be printed
+    record AddressChanged(OrderId orderId, boolean byStaff, @Nullable String deliveryAddress)
+            implements AboutOrder {}
 
     record ShipmentWithdrawn(OrderId orderId) implements AboutOrder {}
 

@@ -72,7 +72,8 @@ final class OrderMails {
             case OrderEvent.AddressChanged it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.AddressChanged(it.orderId(), it.byStaff()));
+                            new MailContent.AddressChanged(
+                                    it.orderId(), it.byStaff(), withoutLink(it.deliveryAddress())));
             case OrderEvent.ShipmentWithdrawn it ->
                     new ToCustomer(
                             it.customerId(), new MailContent.ShipmentWithdrawn(it.orderId()));

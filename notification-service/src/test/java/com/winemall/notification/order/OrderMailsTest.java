@@ -164,7 +164,8 @@ class OrderMailsTest {
                                         order, 3, new Amount(90_000), NOW, null)));
         assertThat(
                         OrderMails.mailOf(
-                                new OrderRefunded(order, 6, customer, 90_000, NOW, null, null)))
+                                new OrderRefunded(
+                                        order, 6, customer, 90_000, NOW, null, null, null)))
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,

@@ -614,7 +614,7 @@ class RestockServiceIT {
         ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, null));
         ORDERS.send(new OrderShipped(order, 6, jane, "CJ", "12-34", now, null, null));
         ORDERS.send(new OrderDelivered(order, 7, jane, now));
-        ORDERS.send(new OrderRefunded(order, 8, jane, 170_000, now, null, null));
+        ORDERS.send(new OrderRefunded(order, 8, jane, 170_000, now, null, null, null));
 
         awaitMails(jane, "ORDER_REFUNDED", 1);
         awaitMails(jane, "ORDER_SHIPPED", 1);

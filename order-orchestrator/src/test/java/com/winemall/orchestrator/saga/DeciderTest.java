@@ -582,6 +582,7 @@ class DeciderTest {
                                         60_000,
                                         NOON,
                                         null,
+                                        null,
                                         null))
                         .saga();
 
@@ -601,7 +602,14 @@ class DeciderTest {
                 event(
                         completed(order),
                         new OrderRefunded(
-                                order.orderId(), 7, order.customerId(), 60_000, NOON, null, null));
+                                order.orderId(),
+                                7,
+                                order.customerId(),
+                                60_000,
+                                NOON,
+                                null,
+                                null,
+                                null));
 
         var ended = event(refunded.saga(), new PaymentTimedOut(order.orderId(), 6, NOON));
 

@@ -2,7 +2,6 @@ package com.winemall.order.core;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
@@ -55,15 +54,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.Packed();
         }
         order.changeAddress(wanted, batch.now);
-        return isPaid
-                ? done(
-                        new AddressChanged(
-                                order.id(),
-                                order.version(),
-                                order.customerId(),
-                                byStaff,
-                                batch.now))
-                : new Outcome.Done(order);
+        return isPaid ? done(OrderEvents.addressChanged(order, byStaff)) : new Outcome.Done(order);
     }
 
     /// Makes the address final, so that its label can be printed.

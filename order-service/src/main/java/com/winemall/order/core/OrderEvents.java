@@ -85,7 +85,7 @@ final class OrderEvents {
         return new PaymentAuthorized(order.id(), order.version(), order.updatedAt());
     }
 
-    static @Nullable String deliveryAddress(Order order) {
+    private static @Nullable String deliveryAddress(Order order) {
         var address = order.fulfilment() == null ? null : order.fulfilment().address();
         return address == null ? null : (address.lines() + " " + address.postalCode()).strip();
     }
@@ -131,7 +131,8 @@ final class OrderEvents {
                 order.updatedAt());
     }
 
-    static OrderEvent refunded(Order order, Refund refund, @Nullable String message) {
+    static OrderEvent refunded(
+            Order order, Refund refund, @Nullable String message, boolean inFull) {
         return new OrderRefunded(
                 order.id(),
                 order.version(),
@@ -139,7 +140,8 @@ final class OrderEvents {
                 refund.amount(),
                 order.updatedAt(),
                 refund.settlement(),
-                message);
+                message,
+                inFull ? true : null);
     }
 
     /// @param wasConfirmed whether the customer was told that it had been refunded
@@ -161,6 +163,16 @@ final class OrderEvents {
                 dispute.reason(),
                 dispute.respondBy(),
                 order.updatedAt());
+    }
+
+    static OrderEvent addressChanged(Order order, boolean byStaff) {
+        return new OrderEvent.AddressChanged(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                byStaff,
+                order.updatedAt(),
+                deliveryAddress(order));
     }
 
     /// @param corrected whether the customer was told another carrier or number before

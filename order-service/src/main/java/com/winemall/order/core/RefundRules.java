@@ -1,6 +1,7 @@
 package com.winemall.order.core;
 
 import com.winemall.order.core.PaymentProvider.RefundAnswer;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,9 @@ public record RefundRules(Order order, OrderBatch batch) {
             order.nextVersion(batch.now);
             switch (after.state()) {
                 case REFUNDED, SETTLED ->
-                        batch.events.add(OrderEvents.refunded(order, after, messageOf(after)));
+                        batch.events.add(
+                                OrderEvents.refunded(
+                                        order, after, messageOf(after), isNothingKept()));
                 case FAILED ->
                         batch.events.add(
                                 OrderEvents.refundFailed(
@@ -69,6 +72,11 @@ public record RefundRules(Order order, OrderBatch batch) {
             }
         }
         return batch.refunds.put(after);
+    }
+
+    private boolean isNothingKept() {
+        var payment = Objects.requireNonNull(batch.payments.find(order));
+        return payment.status() != PaymentStatus.CAPTURED || payment.rest() == 0;
     }
 
     private @Nullable String messageOf(Refund refund) {

@@ -14,6 +14,7 @@ import com.winemall.order.core.PaymentProvider.RefundDue;
 import com.winemall.order.core.PaymentProvider.RefundFailed;
 import com.winemall.order.core.PaymentProvider.RefundPending;
 import com.winemall.order.core.PaymentProvider.Refunded;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class RefundRulesTest {
         var asked = requested();
         answer(new Refunded());
         assertThat(it.event(OrderRefunded.class).amount()).isEqualTo(TOTAL);
+        assertThat(it.event(OrderRefunded.class).inFull()).isTrue();
         assertThat(it.batch.visiblyChangedOrders()).hasSize(1);
         assertThat(answer(new Refunded()).batch.events()).isEmpty();
         it.then(locked -> locked.refunds().answered(asked, new RefundPending())).assertUnchanged();
@@ -54,6 +56,14 @@ class RefundRulesTest {
         assertThat(it.event(OrderRefunded.class).settlement()).isEqualTo("Cash");
     }
 
+    @Test
+    void the_refund_that_leaves_nothing_of_the_payment_says_so() {
+        it.paid();
+
+        assertThat(refunded(TOTAL - 1).inFull()).isNull();
+        assertThat(refunded(1).inFull()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_refund_cannot_be_settled_during_a_dispute(boolean isTestPayment) {
@@ -69,6 +79,17 @@ class RefundRulesTest {
 
     private Refund requested() {
         return it.paid().cancelled().answered(new RefundDue(TOTAL)).batch.refundCalls().getFirst();
+    }
+
+    private OrderRefunded refunded(long amount) {
+        var wanted = new ReduceOrder(List.of(), amount, "goodwill", null, false);
+        var asked =
+                it.then(locked -> locked.reductions().refund(wanted))
+                        .batch
+                        .refundCalls()
+                        .getFirst();
+        return it.then(locked -> locked.refunds().answered(asked, new Refunded()))
+                .event(OrderRefunded.class);
     }
 
     private StoredOrder answer(RefundAnswer answer) {

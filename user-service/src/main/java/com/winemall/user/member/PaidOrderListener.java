@@ -8,6 +8,7 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.tokens.Grade;
@@ -46,6 +47,7 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
     public boolean listensFor(Class<? extends Message> type) {
         return type == OrderPaid.class
                 || type == OrderReduced.class
+                || type == OrderRefunded.class
                 || type == OrderCancelRequested.class;
     }
 
@@ -75,6 +77,9 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
                                     reduced.left().stream().mapToInt(ReducedLine::quantity).sum()));
             case OrderCancelRequested cancelled ->
                     Optional.of(new Row(cancelled.orderId(), null, 0));
+            // The refund of an amount removes no units.
+            case OrderRefunded refunded when Boolean.TRUE.equals(refunded.inFull()) ->
+                    Optional.of(new Row(refunded.orderId(), null, 0));
             default -> Optional.empty();
         };
     }

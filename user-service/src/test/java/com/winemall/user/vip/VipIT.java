@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.Environment;
@@ -106,6 +107,20 @@ class VipIT {
     }
 
     @Test
+    void the_grade_ends_when_all_money_is_refunded_without_the_bottles() {
+        var member = api.aMember();
+        var order = paid(member, 100);
+        Stream.of(order, refunded(order, null)).forEach(orders::send);
+        awaitHandled(order);
+        assertThat(gradeOf(member)).isEqualTo("VIP");
+
+        orders.send(refunded(order, true));
+        awaitHandled(order);
+
+        assertThat(gradeOf(member)).isEqualTo("STANDARD");
+    }
+
+    @Test
     void a_cancellation_that_overtakes_the_payment_prevents_the_grade() {
         var member = api.aMember();
         var order = paid(member, 100);
@@ -122,6 +137,11 @@ class VipIT {
     private static OrderEvent cancelled(OrderPaid order) {
         return new OrderEvent.OrderCancelRequested(
                 order.orderId(), 9, CancelReason.CUSTOMER_REQUEST, null, Instant.now(), null);
+    }
+
+    private static OrderEvent refunded(OrderPaid order, @Nullable Boolean inFull) {
+        return new OrderEvent.OrderRefunded(
+                order.orderId(), 9, order.customerId(), 500_000, Instant.now(), null, null, inFull);
     }
 
     private static OrderEvent reduced(OrderPaid order, int left) {

@@ -150,13 +150,15 @@ public sealed interface OrderEvent extends Message {
     /// A paid order goes to another address, or has another note for the courier.
     ///
     /// @param byStaff else by the customer
+    /// @param deliveryAddress as in [Purchase]; absent from services of the version before
     @WireName("AddressChanged")
     record AddressChanged(
             OrderId orderId,
             long version,
             CustomerId customerId,
             boolean byStaff,
-            Instant changedAt)
+            Instant changedAt,
+            @Nullable String deliveryAddress)
             implements OrderEvent {}
 
     /// The order was handed to the carrier. Sent again when a parcel is added.
@@ -215,6 +217,7 @@ public sealed interface OrderEvent extends Message {
     /// @param settlement how staff paid it, in their words for the customer; absent if the payment
     ///   provider did
     /// @param message what staff wrote for the customer
+    /// @param inFull true if, with all refunds so far, nothing of the payment is kept; else absent
     @WireName("OrderRefunded")
     record OrderRefunded(
             OrderId orderId,
@@ -223,7 +226,8 @@ public sealed interface OrderEvent extends Message {
             long amount,
             Instant refundedAt,
             @Nullable String settlement,
-            @Nullable String message)
+            @Nullable String message,
+            @Nullable Boolean inFull)
             implements OrderEvent {}
 
     /// The payment provider cannot make a refund. Staff have to settle it.

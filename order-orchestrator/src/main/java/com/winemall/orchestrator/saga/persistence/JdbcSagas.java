@@ -152,6 +152,7 @@ class JdbcSagas implements Sagas {
                 .param("datas", texts(sagas, json::data));
     }
 
+    /// Without delivery addresses: the log is kept after its customer has left (ADR 40).
     @Override
     public void append(List<Logged> entries) {
         if (entries.isEmpty()) {
@@ -162,12 +163,16 @@ class JdbcSagas implements Sagas {
                         insert into saga_log (
                             order_id, at, kind, state, step, direction, command_id, attempt, reason,
                             note, actor, message_type, message)
-                        select *
+                        select order_id, at, kind, state, step, direction, command_id, attempt, reason,
+                               note, actor, message_type,
+                               message - 'deliveryAddress' #- '{purchase,deliveryAddress}'
                         from unnest(
                             :orders::uuid[], :ats::timestamptz[], :kinds::text[], :states::text[],
                             :steps::text[], :directions::text[], :commands::text[],
                             :attempts::integer[], :reasons::text[], :notes::text[], :actors::text[],
                             :messageTypes::text[], :messages::jsonb[])
+                            as entry (order_id, at, kind, state, step, direction, command_id, attempt,
+                                      reason, note, actor, message_type, message)
                         """)
                 .param("orders", texts(entries, Logged::orderId))
                 .param("ats", texts(entries, logged -> logged.entry().at()))

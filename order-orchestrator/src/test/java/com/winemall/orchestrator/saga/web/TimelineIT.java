@@ -39,6 +39,7 @@ import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.order.Parcel;
+import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -69,8 +70,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -188,12 +191,36 @@ class TimelineIT {
     }
 
     @Test
+    void the_log_keeps_no_delivery_address(@Autowired JdbcClient jdbc) {
+        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
+        var id = order.orderId();
+        var purchase = new Purchase(List.of(), 0, null, null, true, "terms-1", "1 Sejong-daero");
+
+        mall.publish(
+                new OrderPaid(id, 4, order.customerId(), 2, 55_000, clock.instant(), purchase));
+        mall.publish(
+                new AddressChanged(
+                        id, 5, order.customerId(), true, clock.instant(), "2 Sejong-daero"));
+
+        timeline(order, 7);
+        assertThat(
+                        jdbc.sql(
+                                        "select string_agg(message::text, '') from saga_log where order_id = :id")
+                                .param("id", id.value())
+                                .query(String.class)
+                                .single())
+                .contains("terms-1", "byStaff")
+                .doesNotContain("Sejong-daero");
+    }
+
+    @Test
     void another_address_and_two_parcels() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var parcels = List.of(new Parcel("VP-7", null), new Parcel("VP-8", null));
         mall.publish(paid(order, 4));
         mall.publish(
-                new AddressChanged(order.orderId(), 5, order.customerId(), true, clock.instant()));
+                new AddressChanged(
+                        order.orderId(), 5, order.customerId(), true, clock.instant(), null));
         mall.publish(
                 new OrderShipped(
                         order.orderId(),
@@ -272,6 +299,7 @@ class TimelineIT {
                         55_000,
                         clock.instant(),
                         null,
+                        null,
                         null));
 
         assertThat(timeline(order, 12).subList(6, 12))
@@ -303,6 +331,7 @@ class TimelineIT {
                         order.customerId(),
                         60_000,
                         clock.instant(),
+                        null,
                         null,
                         null));
         mall.publish(mall.cancelRequest(order));
@@ -666,6 +695,7 @@ class TimelineIT {
                             order.customerId(),
                             1_000,
                             clock.instant(),
+                            null,
                             null,
                             null));
         }
