@@ -19,6 +19,15 @@ import org.springframework.stereotype.Component;
 @Component
 public class MailRetention {
 
+    /// The `facts` of a mail to a former customer, in SQL: no address, no words about a
+    /// cancellation.
+    static final String IMPERSONAL_FACTS =
+            """
+            (facts::jsonb - 'deliveryAddress'
+                          - case when kind = 'ORDER_CANCELED' then 'message' else '' end
+                          #- '{contract,deliveryAddress}')::json
+            """;
+
     private static final String[] ABOUT_ORDERS =
             Arrays.stream(MailKind.values())
                     .filter(MailKind::isAboutOrder)
@@ -71,11 +80,11 @@ public class MailRetention {
         jdbc.sql(
                         """
                         update mail
-                        set facts = ((facts::jsonb - 'deliveryAddress' - case when kind = 'ORDER_CANCELED' then 'message' else '' end)
-                                     #- '{contract,deliveryAddress}')::json
+                        set facts = %s
                         where customer_id = any(:customers::uuid[])
-                          and (facts::text like '%"deliveryAddress"%' or kind = 'ORDER_CANCELED')
-                        """)
+                          and (strpos(facts::text, '"deliveryAddress"') > 0 or kind = 'ORDER_CANCELED')
+                        """
+                                .formatted(IMPERSONAL_FACTS))
                 .param("customers", texts(customers, id -> id))
                 .update();
     }

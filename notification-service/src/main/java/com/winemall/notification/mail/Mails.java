@@ -58,7 +58,8 @@ public class Mails {
                                           expires_at, created_at)
                         select wanted.id, wanted.kind, wanted.cause, wanted.told_by,
                                wanted.told_version, wanted.customer_id, wanted.address,
-                               wanted.language, wanted.facts,
+                               wanted.language,
+                               case when c.has_left then %s else wanted.facts end,
                                case when wanted.expires_at is not null
                                          and exists (select 1
                                                      from settled_cause s
@@ -87,7 +88,8 @@ public class Mails {
                         order by wanted.cause, wanted.told_version, wanted.customer_id
                         on conflict on constraint mail_once_for_cause_and_addressee do nothing
                         returning id
-                        """)
+                        """
+                                .formatted(MailRetention.IMPERSONAL_FACTS))
                 .param("ids", texts(mails, Mail::id))
                 .param("kinds", texts(mails, Mail::kind))
                 .param("causes", texts(mails, Mail::cause))

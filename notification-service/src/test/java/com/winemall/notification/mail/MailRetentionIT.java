@@ -79,6 +79,30 @@ class MailRetentionIT {
     }
 
     @Test
+    void a_mail_that_is_written_after_its_customer_has_left_has_no_address() {
+        var customer = new Customer(database.customer("ko"));
+        database.jdbc
+                .sql(
+                        "update customer set has_left = true, email = null, name = null, locale = null")
+                .update();
+        var content =
+                new MailContent.AddressChanged(
+                        new OrderId(newCustomer().value()), true, "Sejong-daero");
+
+        database.write(
+                List.of(
+                        new Mail(
+                                new MailId(newCustomer().value()),
+                                "order",
+                                null,
+                                customer,
+                                content)));
+
+        assertThat(database.count(MailStatus.RECIPIENT_LEFT)).isOne();
+        assertThat(database.count("facts::text like '%Sejong%'")).isZero();
+    }
+
+    @Test
     void members_see_the_mails_to_them_and_to_their_address() {
         var customer = database.customer("ko");
         var other = database.customer("ko");
