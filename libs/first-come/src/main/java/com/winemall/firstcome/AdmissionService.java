@@ -80,7 +80,7 @@ public class AdmissionService {
         var attempt = attempt(poolId, List.of(arrival)).getFirst();
         while (attempt instanceof Attempt.Again(var after) && System.nanoTime() < deadline) {
             LockSupport.parkNanos(after.toNanos());
-            attempt = attempt(poolId, List.of(arrival)).getFirst();
+            attempt = repeat(poolId, List.of(arrival)).getFirst();
         }
         return attempt instanceof Attempt.Decided(var result)
                 ? result
@@ -108,10 +108,16 @@ public class AdmissionService {
             }
         }
         if (!repeated.isEmpty()) {
-            var again = attempt(poolId, repeated.stream().map(arrivals::get).toList()).iterator();
+            var again = repeat(poolId, repeated.stream().map(arrivals::get).toList()).iterator();
             repeated.forEach(i -> attempts.set(i, again.next()));
         }
         return attempts;
+    }
+
+    /// With new references: an earlier attempt may have become an admission that PostgreSQL
+    /// refused. Its row keeps the reference, and a second one with it could never be stored.
+    private List<Attempt> repeat(UUID poolId, List<Arrival> arrivals) {
+        return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
     }
 
     /// Runs the code of [#attempt] with a pool that exists only in Redis and only meanwhile. A

@@ -309,6 +309,21 @@ class AdmissionServiceIT {
     }
 
     @Test
+    void a_person_who_came_just_before_the_opening_is_told_of_the_owners_refusal() {
+        var opening = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.MICROS);
+        var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, true, 0, opening, null));
+        var click = arrival(UUID.randomUUID(), "click", 1);
+        owner.unwelcome.add(click.person());
+        await().pollInterval(Duration.ofMillis(10))
+                .until(() -> Instant.now().isAfter(opening.minusMillis(950)));
+
+        assertThat(service.enter(pool, click)).isEqualTo(new AdmissionResult.Refused("UNWELCOME"));
+
+        await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 5);
+        assertNoDrift(pool);
+    }
+
+    @Test
     void people_who_leave_the_queue_are_skipped() {
         var pool = open(withQueue(1));
         var first = admissions(enter(pool, people(1))).getFirst();
