@@ -41,7 +41,7 @@ export function Frame({ home, menuLabel, menu, end, children }: Props) {
           </a>
           <nav class="nav" aria-label={menuLabel}>
             {menu.map(({ label, href, pages }) => (
-              <a href={href} aria-current={pages?.test(pathname) ? "page" : undefined}>
+              <a key={href} href={href} aria-current={pages?.test(pathname) ? "page" : undefined}>
                 {label}
               </a>
             ))}
