@@ -460,11 +460,15 @@ const WIDTHS: [letters: RegExp, width: number][] = [
   [/^/, 0.57],
 ];
 
+/** [fit] asks for the same letters thousands of times. */
+const known: Record<string, number> = {};
+
 function widthOf(words: string, spacing: number) {
-  return [...words].reduce(
-    (width, letter) => width + spacing + WIDTHS.find(([which]) => which.test(letter))![1],
-    0,
-  );
+  let width = 0;
+  for (const letter of words) {
+    width += spacing + (known[letter] ??= WIDTHS.find(([which]) => which.test(letter))![1]);
+  }
+  return width;
 }
 
 const year = ({ vintage }: DrawnWine) => (vintage ? String(vintage) : "N.V.");

@@ -1,23 +1,11 @@
 import type { ComponentChildren as Words } from "preact";
 import { isKorean } from "../common/shop";
-import {
-  day,
-  deadline,
-  duration,
-  isInWon,
-  longDay,
-  number,
-  ordinal,
-  time,
-  money,
-} from "../common/format";
+import { day, isInWon, longDay, number, ordinal, time, money } from "../common/format";
 
 const plural = (count: number, one: string, many: string) => (count === 1 ? one : many);
 const bottles = (count: number) => plural(count, "1 bottle", `${number(count)} bottles`);
 const people = (count: number) => plural(count, "one person", `${number(count)} people`);
 const are = (count: number) => plural(count, "is", "are");
-
-const onItsWay = (amount: number) => `Your refund of ${money(amount)} is on its way.`;
 
 export const en = {
   days: (count: number) => plural(count, "day", "days"),
@@ -105,27 +93,6 @@ export const en = {
     onSale: "on sale",
   },
 
-  allocation: {
-    title: "Your allocations",
-    none: "Nothing has been set aside for you yet.",
-    yours: (count: number, until: string) => `${bottles(count)} ${are(count)} yours until ${until}`,
-    canWish: (until: string) => `You can wish for bottles until ${until}`,
-    taken: (count: number) => `You have taken your ${plural(count, "bottle", bottles(count))}`,
-    ended: (at: string) => `This offer ended on ${at}`,
-    price: (price: string) => `${price} a bottle`,
-    noHurry: "Take all, some or none. There is no hurry and no queue.",
-    howMany: "Bottles",
-    take: (count: number, total: string) => `Take ${bottles(count)} for ${total}`,
-    decline: "None this time",
-    declined: "Thank you for telling us. You can change your mind until the end.",
-    order: (count: number, isPaid: boolean): string =>
-      `${bottles(count)}, ${isPaid ? "paid" : "not paid yet"}.`,
-    pay: "Pay now",
-    wishOrder:
-      "What others leave goes to the wishes, one bottle each in turn, in the order of our list. It makes no difference how early you wish.",
-    wishPending: "If bottles are left for your wish, we will email you.",
-  },
-
   release: {
     upcoming: (when: string, count: number, wine: Words): Words => (
       <>
@@ -194,19 +161,6 @@ export const en = {
     calledOff: "This release has been called off",
     yourOrders: "Your orders",
     calledOffDetail: "Orders that were not sent are cancelled and refunded.",
-  },
-
-  releases: {
-    title: "Releases",
-    detail: "Few bottles, many people: first come, first served.",
-    none: "No release is planned.",
-    statuses: {
-      SCHEDULED: "Planned",
-      OPEN: "On sale now",
-      PAUSED: "Paused",
-      SOLD_OUT: "All taken",
-      CLOSED: "Over",
-    },
   },
 
   aftermath: {
@@ -297,14 +251,6 @@ export const en = {
     save: "Save the address",
   },
 
-  basket: {
-    title: "Basket",
-    empty: "Your basket is empty.",
-    order: "Order",
-    notReserved: "Nothing is set aside for you yet. We do that when you order.",
-    remove: "Remove",
-  },
-
   soldOut: {
     title: "Sold out. What would you like to do?",
     reserve: (place: number) => `Join the line. You would be ${ordinal(place)}`,
@@ -333,30 +279,6 @@ export const en = {
     leaveDetail: "The people behind you move up. If you come back, you start at the end.",
     stay: "Stay in line",
     showOrder: "View order",
-  },
-
-  order: {
-    title: (id: string) => `Order ${id}`,
-    summary: "Order summary",
-    priceRose: (before: string) => `The price has risen since you ordered. It was ${before}.`,
-    bottlesAt: (count: number, price: string) => `${bottles(count)} at ${price}`,
-    coupon: "Coupon",
-    discount: "Discount",
-    delivery: "Delivery",
-    total: "Total",
-    vat: "VAT included",
-    placed: (date: string, at: string) => `Ordered on ${date} at ${at}`,
-    terms: "Terms of this order",
-    refunds: {
-      REQUESTED: onItsWay,
-      ACCEPTED: onItsWay,
-      HELD: (amount: number) =>
-        `Your refund of ${money(amount)} waits until your bank has decided about the disputed payment.`,
-      FAILED: (amount: number) =>
-        `Our refund of ${money(amount)} has not reached you. We still owe it to you, and will get in touch.`,
-      SETTLED: (amount: number) => `We refunded ${money(amount)} in another way:`,
-      CHARGED_BACK: (amount: number) => `Your bank has returned ${money(amount)} to you.`,
-    },
   },
 
   status: {
@@ -489,206 +411,6 @@ export const en = {
     keepLine: "Keep the wine",
   },
 
-  withdrawal: {
-    button: "Give it back",
-    title: (wine: string) => `Give ${wine} back?`,
-    detail: (price: string) =>
-      `Bring or send the unopened bottles to us. The address is at the foot of this page. When we have them, we refund ${price} for each.`,
-    until: (day: string) => `You can ask for this until ${day}.`,
-    keep: "Keep the wine",
-    requested: (count: number) =>
-      `We are waiting for ${bottles(count)} that you give back. Then we refund you.`,
-    allBack: "Everything was given back",
-  },
-
-  timeline: {
-    comesNext: "Next",
-    placed: "We have your order.",
-    setAside: (count: number) => `${bottles(count)} ${are(count)} set aside for you.`,
-    inQueue: "Sold out. You joined the line.",
-    stockBack: "The wine is on sale again.",
-    couponUsed: (amount: number) => `Your coupon takes ${money(amount)} off.`,
-    couponBack: "You can use your coupon again.",
-    couponLost: "Your coupon could no longer be used. The order stands at the full price.",
-    toPay: (amount: number, due: string | undefined) =>
-      due ? `Pay ${money(amount)} by ${deadline(due)}.` : `${money(amount)} to pay.`,
-    approved: "Your bank approved the payment.",
-    paid: (amount: number) => `You paid ${money(amount)}.`,
-    refunded: (amount: number) =>
-      `We refunded ${money(amount)}. Your bank may take a few days to show it.`,
-    shipped: (shipment: { carrier: string; trackingNumber: string } | undefined) =>
-      shipment ? `Sent with ${shipment.carrier}, ${shipment.trackingNumber}.` : "Sent.",
-    addressChanged: "The delivery details were changed.",
-    notShipped: "It had not been sent after all.",
-    delivered: "Your wine has arrived.",
-    ready: "Your wine is ready at the shop.",
-    collected: "You picked up your wine.",
-    ended: "The order ended.",
-    endedFree: "The order ended. You pay nothing for it.",
-    refused: {
-      STOCK_OUT: "There was not enough left.",
-      COUPON_REJECTED:
-        "Your coupon could not be used: unknown, used, expired, or for larger orders.",
-      PRODUCT_NOT_FOUND: "This wine is no longer sold.",
-      PAYMENT_TIMEOUT: "Not paid in time.",
-      CUSTOMER_REQUEST: "You cancelled the order.",
-      OPERATOR: "We had to cancel the order.",
-      INELIGIBLE: "This release is not open to you.",
-      OVERDUE: "It took us too long.",
-      STOCK_LOST: "The payment came too late. You pay nothing.",
-      WAIT_EXPIRED: "No wine came in in time.",
-    },
-    next: {
-      PENDING: "We check whether we have the wine.",
-      RESERVED: "We set wine aside in order as it comes in.",
-      NOTPAYED: "Once you have paid, the shop gets your wine ready.",
-      PAYING: "We take the payment.",
-      PREPARING: "The shop gets it ready.",
-      READY: "Pick it up at the shop.",
-      SHIPPING: "It is brought to your door.",
-      COLLECTED: "",
-      DELIVERED: "",
-      STOCK_OUT: "",
-      TIMEOUT: "",
-      CANCELLED: "",
-    },
-  },
-
-  pay: {
-    title: "Pay",
-    refused: "The payment was not completed.",
-    back: "Back to the order",
-    tryAgain: "Try again",
-    payer: "The payment company asks who is paying.",
-    phone: "Mobile number",
-  },
-
-  orders: {
-    none: "You have not ordered yet.",
-    showWines: "Show wines",
-    andMore: (count: number) => `and ${number(count)} more`,
-    timeLeft: (seconds: number) =>
-      seconds >= 3600
-        ? `${duration(seconds)} left to pay`
-        : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} left to pay`,
-    pay: "Pay",
-    inQueue: (position: number) => `${ordinal(position)} in line`,
-    refunded: "Refunded",
-    statuses: {
-      PENDING: "Being checked",
-      RESERVED: "In line",
-      NOTPAYED: "To be paid",
-      PAYING: "Being paid",
-      PREPARING: "Getting ready",
-      SHIPPING: "On its way",
-      DELIVERED: "Arrived",
-      READY: "Ready for pick-up",
-      COLLECTED: "Picked up",
-      STOCK_OUT: "Not enough stock",
-      TIMEOUT: "Not paid in time",
-      CANCELLED: "Cancelled",
-    },
-  },
-
-  account: {
-    title: (name: string) => name,
-    menu: "My account",
-    console: "Console",
-    tabs: {
-      orders: "Orders",
-      coupons: "Coupons",
-      notices: "Restock emails",
-      profile: "Profile",
-    },
-  },
-
-  coupons: {
-    none: "There are no coupons at the moment.",
-    terms: (coupon: { minimumSubtotal: number; discount: { max?: number }; validUntil: string }) =>
-      [
-        coupon.minimumSubtotal > 0 && `on orders from ${money(coupon.minimumSubtotal)}`,
-        coupon.discount.max && `up to ${money(coupon.discount.max)}`,
-        `until ${day(coupon.validUntil)}`,
-      ]
-        .filter(Boolean)
-        .join(", "),
-    take: "Get this coupon",
-    joinLine: (place: number) => `Join the line as ${ordinal(place)}`,
-    used: "Used",
-    expired: "Expired",
-  },
-
-  notices: {
-    detail: "We will email you when these wines are on sale again.",
-    none: "You have not asked for emails about any wine.",
-  },
-
-  profile: {
-    you: "Name and language",
-    language: "Language of emails and pages",
-    save: "Save",
-    email: "Email address",
-    changeEmail: "Change address",
-    emailSent: "We sent a link to the new address. Your address changes when you follow it.",
-    confirm: (email: string) =>
-      `Please confirm your address: follow the link that we sent to ${email}. You need it for releases, coupons and places in line.`,
-    currentPassword: "Current password",
-    changePassword: "Change password",
-    logsOutEverywhere: "You will have to sign in again on all devices.",
-    data: "Your data",
-    dataDetail: "A file with everything that we store about you: orders, coupons, emails and more.",
-    saveData: "Save the file",
-    dataSaved: "The file is among your downloads.",
-    leave: "Delete account",
-    leaveDetail:
-      "Orders that are not paid end, and so do your places in line. Parcels that you have paid for still come to you.",
-    stillToCome:
-      "You do not have these orders yet. Those that you would collect at the shop are cancelled and refunded, and we cannot email you about the others:",
-    logOut: "Sign out",
-  },
-
-  secondFactor: {
-    title: "Codes from your phone",
-    detail:
-      "You then sign in with your password and a code from an authenticator app. A stolen password is not enough.",
-    setUp: "Set up",
-    scan: "Scan this with your authenticator app, or type the key. Then type the code that it shows.",
-    qrCode: "QR code for your authenticator app",
-    code: "Code",
-    codeHint: "Six digits from your app, or a recovery code",
-    confirm: "Switch on",
-    recovery:
-      "Codes are on. Keep these recovery codes: without your phone, each lets you sign in once.",
-    remove: "Switch off",
-  },
-
-  links: {
-    confirm: {
-      title: "Confirm your email address",
-      detail: "One click, and you are ready for releases.",
-      button: "Confirm",
-      done: "Your email address is confirmed.",
-    },
-    forgot: {
-      title: "Forgot your password?",
-      detail: "We will email you a link with which you can choose a new one.",
-      button: "Send link",
-      done: "If there is an account with this address, the link is on its way.",
-    },
-    staffInvitation: {
-      title: "Join our staff",
-      detail: "You were invited to work in the shop.",
-      button: "Accept",
-      done: "Welcome. You can start now.",
-    },
-    reset: {
-      title: "Choose a new password",
-      detail: "You will have to sign in again on all devices.",
-      button: "Save password",
-      done: "Your new password is saved.",
-    },
-  },
-
   adultCheck: {
     title: "Prove your age",
     refused: "The check was not completed.",
@@ -711,28 +433,6 @@ export const en = {
     tooMany: "We have sent you several links today. Please use the newest one.",
   },
 
-  firstCome: {
-    title: "How first come, first served works",
-    parts: [
-      [
-        "One click, one place",
-        "When a release opens, the button on its page switches on by itself. Your place is decided by when your click reaches us. Clicks in the last second before the start all count at the start, and lots decide among them. Clicking again, or opening several pages, changes nothing.",
-      ],
-      [
-        "When very many come at once",
-        "Then there is a waiting room, and we let people in in the order in which they came. You keep your place if you reload or close the page.",
-      ],
-      [
-        "A bottle is yours once it is paid",
-        "We set it aside for you for a few minutes. If you do not pay in time, it goes to the next person in line.",
-      ],
-      [
-        "You need not take our word for it",
-        "Each customer who got a bottle has a signed receipt for their place. After the release we publish the list of all places, and your browser can check that none was moved.",
-      ],
-    ] as [title: string, detail: string][],
-  },
-
   login: {
     title: "Sign in",
     email: "Email address",
@@ -743,16 +443,6 @@ export const en = {
     joinDetail: "You need an email address. We sell to adults only.",
     joinEarly: "Do this before a release starts. It takes about a minute.",
     join: "Create an account",
-  },
-
-  join: {
-    title: "Create an account",
-    name: "Name",
-    password: "New password",
-    passwordHint: (length: number) =>
-      `At least ${length} characters. Several words are easy to remember.`,
-    terms: "With an account you accept our terms.",
-    memberAlready: "Already a member?",
   },
 
   retry: {

@@ -1,19 +1,8 @@
 import { isKorean } from "../common/shop";
-import {
-  day,
-  deadline,
-  duration,
-  isInWon,
-  longDay,
-  number,
-  ordinal,
-  time,
-  money,
-} from "../common/format";
+import { day, isInWon, longDay, number, ordinal, time, money } from "../common/format";
 import type { en } from "./en";
 
 const bottles = (count: number) => `${number(count)}병`;
-const onItsWay = (amount: number) => `${money(amount)} 환불이 진행 중입니다.`;
 
 export const ko: typeof en = {
   days: () => "일",
@@ -101,26 +90,6 @@ export const ko: typeof en = {
     onSale: "판매 시작",
   },
 
-  allocation: {
-    title: "내 배정",
-    none: "아직 배정된 와인이 없습니다.",
-    yours: (count, until) => `${until}까지 ${bottles(count)}이 고객님 몫입니다`,
-    canWish: (until) => `${until}까지 희망 수량을 신청하실 수 있습니다`,
-    taken: (count) => `배정된 ${bottles(count)}을 모두 주문하셨습니다`,
-    ended: (at) => `${at}에 끝난 배정입니다`,
-    price: (price) => `한 병에 ${price}`,
-    noHurry: "전부 또는 일부만 구매하셔도 됩니다. 서두르거나 기다리실 필요가 없습니다.",
-    howMany: "수량",
-    take: (count, total) => `${bottles(count)} ${total} 주문하기`,
-    decline: "이번에는 사지 않기",
-    declined: "알려 주셔서 감사합니다. 기한 전에는 언제든 다시 주문하실 수 있습니다.",
-    order: (count, isPaid) => `${bottles(count)}, ${isPaid ? "결제 완료" : "결제 전"}.`,
-    pay: "결제하기",
-    wishOrder:
-      "남은 수량은 명단 순서대로 한 병씩 돌아가며 배정합니다. 먼저 신청하셔도 순서는 달라지지 않습니다.",
-    wishPending: "신청하신 수량이 배정되면 메일로 알려 드립니다.",
-  },
-
   release: {
     upcoming: (when, count, wine) => (
       <>
@@ -186,19 +155,6 @@ export const ko: typeof en = {
     calledOff: "판매가 취소되었습니다",
     yourOrders: "주문 내역 보기",
     calledOffDetail: "발송 전인 주문은 취소하고 환불해 드립니다.",
-  },
-
-  releases: {
-    title: "선착순 판매",
-    detail: "한정 수량 와인을 선착순으로 판매합니다.",
-    none: "예정된 판매가 없습니다.",
-    statuses: {
-      SCHEDULED: "예정",
-      OPEN: "판매 중",
-      PAUSED: "일시 중지",
-      SOLD_OUT: "품절",
-      CLOSED: "종료",
-    },
   },
 
   aftermath: {
@@ -285,14 +241,6 @@ export const ko: typeof en = {
     save: "배송지 저장",
   },
 
-  basket: {
-    title: "장바구니",
-    empty: "장바구니에 담긴 상품이 없습니다.",
-    order: "주문",
-    notReserved: "장바구니에 담은 와인은 주문 전에 품절될 수 있습니다.",
-    remove: "삭제",
-  },
-
   soldOut: {
     title: "품절되었습니다. 대기나 재입고 알림을 신청하실 수 있습니다",
     reserve: (place) => `대기 신청 (${ordinal(place)})`,
@@ -321,29 +269,6 @@ export const ko: typeof en = {
     leaveDetail: "다시 신청하시면 마지막 순서로 접수됩니다.",
     stay: "계속 대기",
     showOrder: "주문 보기",
-  },
-
-  order: {
-    title: (id) => `주문 ${id}`,
-    summary: "주문 정보",
-    priceRose: (before) => `주문하신 뒤 가격이 올랐습니다. 이전 가격은 ${before}입니다.`,
-    bottlesAt: (count, price) => `${price} × ${bottles(count)}`,
-    coupon: "쿠폰",
-    discount: "할인",
-    delivery: "배송비",
-    total: "합계",
-    vat: "부가세 포함",
-    placed: (date, at) => `${date} ${at} 주문`,
-    terms: "이 주문의 이용약관",
-    refunds: {
-      REQUESTED: onItsWay,
-      ACCEPTED: onItsWay,
-      HELD: (amount) => `${money(amount)} 환불은 카드사의 이의 제기 심사가 끝난 뒤 진행됩니다.`,
-      FAILED: (amount) =>
-        `환불 금액(${money(amount)})이 전달되지 않았습니다. 연락드린 뒤 다시 환불해 드리겠습니다.`,
-      SETTLED: (amount) => `${money(amount)} 환불을 다른 방법으로 마쳤습니다:`,
-      CHARGED_BACK: (amount) => `${money(amount)} 결제는 카드사에서 취소되었습니다.`,
-    },
   },
 
   status: {
@@ -478,204 +403,6 @@ export const ko: typeof en = {
     keepLine: "주문 유지",
   },
 
-  withdrawal: {
-    button: "반품 신청",
-    title: (wine) => `${wine} 반품`,
-    detail: (price) =>
-      `개봉하지 않은 와인을 페이지 하단의 주소로 가져오시거나 보내 주세요. 와인을 받으면 한 병에 ${price}을 환불해 드립니다.`,
-    until: (day) => `${day}까지 신청하실 수 있습니다.`,
-    keep: "닫기",
-    requested: (count) => `${count}병의 반품이 접수되었습니다. 와인이 도착하면 환불해 드립니다.`,
-    allBack: "전체 반품",
-  },
-
-  timeline: {
-    comesNext: "다음",
-    placed: "주문이 접수되었습니다.",
-    setAside: (count) => `와인 ${bottles(count)}을 고객님 앞으로 확보했습니다.`,
-    inQueue: "품절되어 대기 신청이 접수되었습니다.",
-    stockBack: "와인 배정이 취소되었습니다.",
-    couponUsed: (amount) => `쿠폰으로 ${money(amount)}을 할인했습니다.`,
-    couponBack: "쿠폰이 복원되었습니다.",
-    couponLost: "쿠폰을 쓸 수 없게 되어 할인 없는 금액으로 주문이 유지됩니다.",
-    toPay: (amount, due) =>
-      due
-        ? `${deadline(due)}까지 ${money(amount)}을 결제하시면 됩니다.`
-        : `결제하실 금액은 ${money(amount)}입니다.`,
-    approved: "카드사가 결제를 승인했습니다.",
-    paid: (amount) => `${money(amount)}을 결제했습니다.`,
-    refunded: (amount) =>
-      `${money(amount)}을 돌려 드렸습니다. 카드사에 따라 며칠 걸릴 수 있습니다.`,
-    shipped: (shipment) =>
-      shipment
-        ? `발송되었습니다. ${shipment.carrier} ${shipment.trackingNumber}`
-        : "발송되었습니다.",
-    addressChanged: "배송 정보가 변경되었습니다.",
-    notShipped: "발송 전 상태로 정정되었습니다.",
-    delivered: "배송이 완료되었습니다.",
-    ready: "매장에 와인이 준비되었습니다.",
-    collected: "매장에서 수령하셨습니다.",
-    ended: "주문이 종료되었습니다.",
-    endedFree: "주문이 종료되었습니다. 내실 금액은 없습니다.",
-    refused: {
-      STOCK_OUT: "재고가 부족했습니다.",
-      COUPON_REJECTED:
-        "사용할 수 없는 쿠폰입니다. 쿠폰 번호, 사용 여부, 유효 기간, 최소 주문 금액을 확인해 주세요.",
-      PRODUCT_NOT_FOUND: "판매가 종료된 와인입니다.",
-      PAYMENT_TIMEOUT: "제시간에 결제되지 않았습니다. 내실 금액은 없습니다.",
-      CUSTOMER_REQUEST: "고객님이 주문을 취소하셨습니다.",
-      OPERATOR: "판매자 사정으로 주문이 취소되었습니다.",
-      INELIGIBLE: "이번 판매에는 참여하실 수 없습니다.",
-      OVERDUE: "주문 처리가 지연되었습니다.",
-      STOCK_LOST: "결제가 너무 늦게 확인되었습니다. 내실 금액은 없습니다.",
-      WAIT_EXPIRED: "대기 기간 안에 와인이 입고되지 않았습니다.",
-    },
-    next: {
-      PENDING: "재고를 확인합니다.",
-      RESERVED: "재입고되면 순서대로 배정합니다.",
-      NOTPAYED: "결제하시면 매장에서 준비합니다.",
-      PAYING: "결제를 마무리합니다.",
-      PREPARING: "매장에서 준비합니다.",
-      READY: "매장에서 받으시면 됩니다.",
-      SHIPPING: "배송지로 배송합니다.",
-      COLLECTED: "",
-      DELIVERED: "",
-      STOCK_OUT: "",
-      TIMEOUT: "",
-      CANCELLED: "",
-    },
-  },
-
-  pay: {
-    title: "결제",
-    refused: "결제가 끝나지 않았습니다.",
-    back: "주문으로 돌아가기",
-    tryAgain: "다시 시도",
-    payer: "결제사에 전달할 구매자 정보입니다.",
-    phone: "휴대폰 번호",
-  },
-
-  orders: {
-    none: "주문 내역이 없습니다.",
-    showWines: "와인 보기",
-    andMore: (count) => `외 ${number(count)}종`,
-    timeLeft: (seconds) =>
-      seconds >= 3600
-        ? `${duration(seconds)} 안에 결제`
-        : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} 안에 결제`,
-    pay: "결제하기",
-    inQueue: (position) => `${ordinal(position)} 대기 중`,
-    refunded: "환불",
-    statuses: {
-      PENDING: "확인 중",
-      RESERVED: "대기 중",
-      NOTPAYED: "결제 전",
-      PAYING: "결제 중",
-      PREPARING: "준비 중",
-      SHIPPING: "배송 중",
-      DELIVERED: "배송 완료",
-      READY: "픽업 가능",
-      COLLECTED: "수령 완료",
-      STOCK_OUT: "재고 부족",
-      TIMEOUT: "결제 시간 지남",
-      CANCELLED: "주문 취소",
-    },
-  },
-
-  account: {
-    title: (name) => `${name} 님`,
-    menu: "마이페이지",
-    console: "운영 화면",
-    tabs: { orders: "주문", coupons: "쿠폰", notices: "재입고 알림", profile: "내 정보" },
-  },
-
-  coupons: {
-    none: "보유한 쿠폰이 없습니다.",
-    terms: ({ minimumSubtotal, discount, validUntil }) =>
-      [
-        minimumSubtotal > 0 && `${money(minimumSubtotal)} 이상 주문`,
-        discount.max && `최대 ${money(discount.max)}`,
-        `${day(validUntil)}까지`,
-      ]
-        .filter(Boolean)
-        .join(", "),
-    take: "쿠폰 받기",
-    joinLine: (place) => `대기 신청 (${ordinal(place)})`,
-    used: "사용 완료",
-    expired: "기간 만료",
-  },
-
-  notices: {
-    detail: "아래 와인이 재입고되면 메일로 알려 드립니다.",
-    none: "알림을 신청하신 와인이 없습니다.",
-  },
-
-  profile: {
-    you: "이름과 언어",
-    language: "메일과 화면의 언어",
-    save: "저장하기",
-    email: "이메일 주소",
-    changeEmail: "이메일 변경",
-    emailSent: "새 주소로 인증 메일을 보내 드렸습니다. 메일의 링크를 누르시면 변경이 완료됩니다.",
-    confirm: (email) =>
-      `${email} 주소로 보내 드린 메일에서 인증을 완료해 주세요. 선착순 구매, 쿠폰 받기, 대기 신청에 필요합니다.`,
-    currentPassword: "현재 비밀번호",
-    changePassword: "비밀번호 변경",
-    logsOutEverywhere: "모든 기기에서 다시 로그인하셔야 합니다.",
-    data: "내 정보 다운로드",
-    dataDetail: "주문, 쿠폰, 이메일 등 저장된 모든 정보를 파일로 받으실 수 있습니다.",
-    saveData: "파일로 저장",
-    dataSaved: "다운로드 폴더에 저장되었습니다.",
-    leave: "회원 탈퇴",
-    leaveDetail:
-      "결제하지 않은 주문과 대기 신청은 취소됩니다. 결제하신 배송 주문은 그대로 받으실 수 있습니다.",
-    stillToCome:
-      "아직 수령하지 않으신 주문입니다. 탈퇴하시면 매장 수령 주문은 취소 후 환불되며, 배송 안내 이메일도 보내 드릴 수 없습니다.",
-    logOut: "로그아웃",
-  },
-
-  secondFactor: {
-    title: "2단계 인증",
-    detail:
-      "로그인할 때 비밀번호와 함께 인증 앱의 코드를 입력합니다. 비밀번호가 유출되어도 계정이 안전합니다.",
-    setUp: "설정하기",
-    scan: "인증 앱으로 스캔하거나 키를 입력한 다음, 앱에 표시되는 코드를 입력해 주세요.",
-    qrCode: "인증 앱용 QR 코드",
-    code: "인증 코드",
-    codeHint: "앱에 표시되는 여섯 자리 숫자 또는 복구 코드",
-    confirm: "사용하기",
-    recovery:
-      "2단계 인증이 설정되었습니다. 아래 복구 코드를 보관해 주세요. 휴대전화가 없을 때 코드마다 한 번씩 로그인할 수 있습니다.",
-    remove: "해제하기",
-  },
-
-  links: {
-    confirm: {
-      title: "이메일 인증",
-      detail: "인증을 마치시면 선착순 판매에 참여하실 수 있습니다.",
-      button: "인증하기",
-      done: "이메일 인증이 완료되었습니다.",
-    },
-    forgot: {
-      title: "비밀번호를 잊으셨나요?",
-      detail: "비밀번호 재설정 링크를 메일로 보내 드립니다.",
-      button: "링크 받기",
-      done: "가입된 주소라면 곧 링크가 도착합니다.",
-    },
-    staffInvitation: {
-      title: "직원 초대",
-      detail: "매장 직원으로 초대되셨습니다.",
-      button: "수락",
-      done: "환영합니다. 이제 시작하실 수 있습니다.",
-    },
-    reset: {
-      title: "비밀번호 재설정",
-      detail: "모든 기기에서 다시 로그인하셔야 합니다.",
-      button: "비밀번호 저장하기",
-      done: "비밀번호가 변경되었습니다.",
-    },
-  },
-
   adultCheck: {
     title: "성인 인증",
     refused: "인증이 완료되지 않았습니다.",
@@ -698,28 +425,6 @@ export const ko: typeof en = {
     tooMany: "오늘 발송 가능한 횟수를 초과했습니다. 가장 최근 메일의 링크를 눌러 주세요.",
   },
 
-  firstCome: {
-    title: "선착순 판매 방식",
-    parts: [
-      [
-        "한 번만 누르시면 됩니다",
-        "판매가 시작되면 주문 버튼이 자동으로 활성화됩니다. 순서는 주문이 접수된 시각으로 정해지며, 여러 번 누르거나 창을 여러 개 여셔도 달라지지 않습니다. 시작 직전 1초 안에 접수된 주문은 모두 시작 시각에 접수된 것으로 보고 추첨으로 순서를 정합니다.",
-      ],
-      [
-        "접속자가 많을 때",
-        "접속하신 순서대로 입장합니다. 새로고침하거나 화면을 닫으셔도 대기 순서는 유지됩니다.",
-      ],
-      [
-        "결제하시면 고객님의 와인입니다",
-        "몇 분 동안 와인을 확보해 둡니다. 그 안에 결제하지 않으시면 다음 대기자에게 배정됩니다.",
-      ],
-      [
-        "순서를 직접 확인하실 수 있습니다",
-        "와인을 배정받으신 분께는 접수 확인증을 발급해 드립니다. 판매가 끝나면 공개되는 전체 명단과 대조해 보실 수 있습니다.",
-      ],
-    ],
-  },
-
   login: {
     title: "로그인",
     email: "이메일 주소",
@@ -730,15 +435,6 @@ export const ko: typeof en = {
     joinDetail: "이메일 주소가 필요합니다. 와인은 성인에게만 판매합니다.",
     joinEarly: "선착순 판매가 시작되기 전에 미리 가입해 두세요. 1분쯤 걸립니다.",
     join: "회원 가입",
-  },
-
-  join: {
-    title: "회원 가입",
-    name: "이름",
-    password: "새 비밀번호",
-    passwordHint: (length) => `${length}자 이상. 단어 여러 개를 이으면 기억하기 쉽습니다.`,
-    terms: "가입하시면 이용약관에 동의하신 것으로 봅니다.",
-    memberAlready: "이미 회원이신가요?",
   },
 
   retry: {

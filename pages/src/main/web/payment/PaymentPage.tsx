@@ -1,5 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { messages } from "../messages";
+import { accountTexts } from "../messages/account";
+import { orderTexts } from "../messages/orders";
 import type { Order, PaymentSession } from "../common/api";
 import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
@@ -29,7 +31,7 @@ export function PaymentPage({ id }: { id: string }) {
   const [prepared, setPrepared] = useState<Prepared>();
   const [refusal, setRefusal] = useState(query.has("code") ? "" : undefined);
   const { isBusy, problem, run } = useAction();
-  const text = messages.pay;
+  const text = orderTexts.pay;
 
   const finish = (paymentKey: string) =>
     location.replace(`/orders/${id}?${new URLSearchParams({ paymentKey })}`);
@@ -93,13 +95,13 @@ async function prepare(id: string, card: HTMLElement): Promise<Prepared> {
 }
 
 function PayerFields({ payer }: { payer: Payer }) {
-  const text = messages.pay;
+  const text = orderTexts.pay;
   return (
     <>
       <p>{text.payer}</p>
       <Field
         name="fullName"
-        label={messages.join.name}
+        label={accountTexts.join.name}
         autocomplete="name"
         defaultValue={payer.fullName}
         required

@@ -1,9 +1,10 @@
 import { messages } from "../messages";
+import { releaseTexts } from "../messages/releases";
 import { Page } from "../common/Page";
 
 /** Explains how sale events are sold. */
 export function FirstComePage() {
-  const text = messages.firstCome;
+  const text = releaseTexts.firstCome;
   return (
     <Page title={text.title} class="message">
       <h1>{text.title}</h1>

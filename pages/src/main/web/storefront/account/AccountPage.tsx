@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
 import { Page } from "../../common/Page";
 import { member } from "../../common/member";
 
@@ -12,7 +12,7 @@ const TABS = {
 
 /** The frame of all pages about the customer's account. */
 export function AccountPage(props: { tab: keyof typeof TABS; children: ComponentChildren }) {
-  const text = messages.account;
+  const text = accountTexts.account;
   const current = member.use();
   return (
     <Page title={text.tabs[props.tab]} class="account stack">

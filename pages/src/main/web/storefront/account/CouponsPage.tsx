@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
-import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
+import { orderTexts } from "../../messages/orders";
 import type { Campaign, Claim, Coupon, Discount, PageOf } from "../../common/api";
 import { now } from "../../common/clock";
 import { isInWon, money, number, smallestUnit } from "../../common/format";
@@ -21,7 +22,7 @@ export function CouponsPage() {
   if (!coupons.data) return <Unloaded loaded={coupons} />;
   if (!campaigns.data) return <Unloaded loaded={campaigns} />;
 
-  const text = messages.coupons;
+  const text = accountTexts.coupons;
   const own = coupons.data.content.toSorted((a, b) => Number(a.used) - Number(b.used));
   const offered = campaigns.data.content.filter(
     ({ id, validFrom, validUntil, closedAt }) =>
@@ -67,7 +68,7 @@ function Offer({ campaign, reload }: { campaign: Campaign; reload: () => Promise
     if (change.status === "LEFT") setClaim(null);
     else if (change.position) setClaim({ outcome: "WAITING", position: change.position });
   });
-  const text = messages.coupons;
+  const text = accountTexts.coupons;
   const take = () =>
     run(async () => {
       rememberPlace(campaign.id);
@@ -84,7 +85,7 @@ function Offer({ campaign, reload }: { campaign: Campaign; reload: () => Promise
       </div>
       {current?.outcome === "WAITING" ? (
         <div class="row">
-          <span class="badge">{messages.orders.inQueue(current.position)}</span>
+          <span class="badge">{orderTexts.orders.inQueue(current.position)}</span>
           <LeaveQueue
             place={`${path}/me`}
             reload={async () => {
@@ -103,7 +104,7 @@ function Offer({ campaign, reload }: { campaign: Campaign; reload: () => Promise
 }
 
 function Own({ coupon, name }: { coupon: Coupon; name: string }) {
-  const text = messages.coupons;
+  const text = accountTexts.coupons;
   const isOver = Date.parse(coupon.validUntil) <= now();
   return (
     <li class={`coupon ${coupon.used || isOver ? "ended" : ""}`}>

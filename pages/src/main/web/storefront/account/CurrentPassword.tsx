@@ -1,11 +1,11 @@
-import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
 import { Field } from "../../common/Field";
 
 export const CurrentPassword = ({ name }: { name: string }) => (
   <Field
     name={name}
     type="password"
-    label={messages.profile.currentPassword}
+    label={accountTexts.profile.currentPassword}
     autocomplete="current-password"
     required
   />

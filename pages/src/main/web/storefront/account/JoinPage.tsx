@@ -1,4 +1,5 @@
 import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
 import { language } from "../../common/language";
 import { Page } from "../../common/Page";
 import { postOnce } from "../../common/postOnce";
@@ -14,7 +15,7 @@ export function JoinPage() {
   const [query] = useQuery();
   const { isBusy, problem, run } = useAction();
   const providers = useProviders();
-  const text = messages.join;
+  const text = accountTexts.join;
   const join = (event: SubmitEvent) => {
     const { name = "", email = "", password = "" } = fieldsOf(event);
     void run(async () => {

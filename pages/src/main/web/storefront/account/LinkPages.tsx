@@ -2,6 +2,8 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { providerTexts } from "../../messages/providers";
+import { accountTexts } from "../../messages/account";
+import { orderTexts } from "../../messages/orders";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call, get, isLoggedIn, refresh } from "../../common/session";
@@ -18,8 +20,8 @@ const LOGIN = { href: "/login", label: messages.login.title };
 
 export const ConfirmPage = () => (
   <OneThing
-    {...messages.links.confirm}
-    next={isLoggedIn() ? { href: "/", label: messages.orders.showWines } : LOGIN}
+    {...accountTexts.links.confirm}
+    next={isLoggedIn() ? { href: "/", label: orderTexts.orders.showWines } : LOGIN}
     action={async (token) => {
       await call("POST", "/api/users/confirmations", { body: { token } });
       if (isLoggedIn()) remember(await get<Member>("/api/users/me"));
@@ -29,7 +31,7 @@ export const ConfirmPage = () => (
 
 export const ResetPage = () => (
   <OneThing
-    {...messages.links.reset}
+    {...accountTexts.links.reset}
     action={(token, { password }) =>
       call("PUT", "/api/auth/password-resets", { body: { token, password } })
     }
@@ -43,8 +45,8 @@ export function StaffInvitationPage() {
   const [hasEnded, setEnded] = useState(false);
   return (
     <OneThing
-      {...messages.links.staffInvitation}
-      next={{ href: "/console", label: messages.account.console }}
+      {...accountTexts.links.staffInvitation}
+      next={{ href: "/console", label: accountTexts.account.console }}
       {...(hasEnded && {
         done: providerTexts.nowStaff,
         next: { href: "/forgot", label: providerTexts.setPassword },
@@ -60,7 +62,7 @@ export function StaffInvitationPage() {
 
 export const ForgotPage = () => (
   <OneThing
-    {...messages.links.forgot}
+    {...accountTexts.links.forgot}
     action={(_, { email }) => call("POST", "/api/auth/password-resets", { body: { email } })}
   >
     <Field

@@ -1,14 +1,14 @@
-import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
 import { Field } from "../../common/Field";
 
 const LENGTH_MIN = 10;
 
-export const NewPassword = ({ label = messages.join.password }) => (
+export const NewPassword = ({ label = accountTexts.join.password }) => (
   <Field
     name="password"
     type="password"
     label={label}
-    hint={messages.join.passwordHint(LENGTH_MIN)}
+    hint={accountTexts.join.passwordHint(LENGTH_MIN)}
     autocomplete="new-password"
     minLength={LENGTH_MIN}
     maxLength={128}

@@ -1,4 +1,5 @@
 import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
 import type { Api, Wine } from "../../common/api";
 import { Label, titleOf } from "../../common/pictures";
 import { call } from "../../common/session";
@@ -14,7 +15,7 @@ export function NoticesPage() {
   if (!notices.data) return <Unloaded loaded={notices} />;
   return (
     <AccountPage tab="notices">
-      <p>{notices.data.length > 0 ? messages.notices.detail : messages.notices.none}</p>
+      <p>{notices.data.length > 0 ? accountTexts.notices.detail : accountTexts.notices.none}</p>
       <ul class="lines">
         {notices.data.map(({ productId }) => (
           <Row key={productId} id={productId} reload={notices.reload} />

@@ -1,5 +1,7 @@
 import { messages } from "../../messages";
 import { providerTexts } from "../../messages/providers";
+import { accountTexts } from "../../messages/account";
+import { orderTexts } from "../../messages/orders";
 import type { Order, PageOf } from "../../common/api";
 import { speak, type Language } from "../../common/language";
 import { call } from "../../common/session";
@@ -24,7 +26,7 @@ export function ProfilePage() {
   const member = loaded.data;
   if (!member) return <Unloaded loaded={loaded} />;
 
-  const text = messages.profile;
+  const text = accountTexts.profile;
   const hasPassword = !member.passwordless;
   return (
     <AccountPage tab="profile">
@@ -45,7 +47,7 @@ export function ProfilePage() {
         >
           <Field
             name="name"
-            label={messages.join.name}
+            label={accountTexts.join.name}
             autocomplete="name"
             defaultValue={member.name}
             required
@@ -140,7 +142,7 @@ export function ProfilePage() {
 const SetPassword = ({ title, email }: { title: string; email: string }) => (
   <Change
     title={title}
-    button={messages.links.forgot.button}
+    button={accountTexts.links.forgot.button}
     done={messages.resendLink.done}
     action={() => call("POST", "/api/auth/password-resets", { body: { email } })}
   >
@@ -157,12 +159,12 @@ function StillToCome() {
   if (orders.length === 0) return null;
   return (
     <>
-      <p>{messages.profile.stillToCome}</p>
+      <p>{accountTexts.profile.stillToCome}</p>
       <ul>
         {orders.map((order) => (
           <li key={order.id}>
             <a href={`/orders/${order.id}`}>{order.lines.map(({ name }) => name).join(", ")}</a>:{" "}
-            {messages.orders.statuses[order.status]}
+            {orderTexts.orders.statuses[order.status]}
           </li>
         ))}
       </ul>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { providerTexts as text } from "../../messages/providers";
+import { accountTexts } from "../../messages/account";
 import type { Api } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
@@ -64,7 +65,7 @@ function FirstTime({ login }: { login: Login }) {
       await goOn();
     });
   };
-  const title = isLinking ? text.linkTitle : messages.join.title;
+  const title = isLinking ? text.linkTitle : accountTexts.join.title;
   return (
     <Page key={title} title={title} class="sign-in">
       <form class="stack wide" onSubmit={submit}>
@@ -74,7 +75,7 @@ function FirstTime({ login }: { login: Login }) {
         {!isLinking && (
           <Field
             name="name"
-            label={messages.join.name}
+            label={accountTexts.join.name}
             autocomplete="name"
             defaultValue={login.name}
             maxLength={100}
@@ -99,7 +100,7 @@ function FirstTime({ login }: { login: Login }) {
           />
         ) : (
           <p class="soft">
-            {messages.join.terms}{" "}
+            {accountTexts.join.terms}{" "}
             <a href="/terms" target="_blank">
               {messages.legal.terms}
             </a>{" "}

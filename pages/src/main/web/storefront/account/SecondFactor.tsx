@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
-import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
 import { Change } from "../../common/Change";
 import { Field } from "../../common/Field";
 import { call, refresh } from "../../common/session";
@@ -16,7 +16,7 @@ export function SecondFactor() {
   const { data, reload } = useLoaded<Api["State"]>(OWN);
   const [enrolment, setEnrolment] = useState<Enrolment>();
   const [recoveryCodes, setRecoveryCodes] = useState<string[]>();
-  const text = messages.secondFactor;
+  const text = accountTexts.secondFactor;
   if (!data) return null;
 
   if (data.on)
@@ -85,8 +85,8 @@ export function SecondFactor() {
 export const Code = () => (
   <Field
     name="code"
-    label={messages.secondFactor.code}
-    hint={messages.secondFactor.codeHint}
+    label={accountTexts.secondFactor.code}
+    hint={accountTexts.secondFactor.codeHint}
     autocomplete="one-time-code"
     required
   />

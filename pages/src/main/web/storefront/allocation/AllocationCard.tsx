@@ -1,5 +1,6 @@
 import { useId, useState } from "preact/hooks";
 import { messages } from "../../messages";
+import { releaseTexts } from "../../messages/releases";
 import type { Entry, OwnAllocation, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, money, time } from "../../common/format";
@@ -19,7 +20,7 @@ export function AllocationCard({ allocation, reload }: Props) {
   const { eventId, name, productId, price, status, quantity, taken, wished, orders } = allocation;
   const { data: wine } = useLoaded<Wine>(`/api/products/${productId}`);
   const id = useId();
-  const text = messages.allocation;
+  const text = releaseTexts.allocation;
   const isOpen = status === "OPEN";
   const canTake = isOpen && taken < quantity && orders.every(({ paid }) => paid);
 
@@ -53,7 +54,7 @@ export function AllocationCard({ allocation, reload }: Props) {
 }
 
 function headline({ status, quantity, taken, endsAt }: OwnAllocation) {
-  const text = messages.allocation;
+  const text = releaseTexts.allocation;
   const until = `${longDay(endsAt)}, ${time(endsAt)}`;
   if (status !== "OPEN") return text.ended(until);
   if (quantity === 0) return text.canWish(until);
@@ -66,7 +67,7 @@ function Take({ allocation, reload }: Props) {
   const [wanted, setWanted] = useState(left);
   const { isBusy, problem, run } = useAction();
   const id = useId();
-  const text = messages.allocation;
+  const text = releaseTexts.allocation;
   const path = `/api/events/${eventId}/entries`;
 
   const take = async () => {

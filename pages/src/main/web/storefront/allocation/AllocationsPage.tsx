@@ -1,4 +1,4 @@
-import { messages } from "../../messages";
+import { releaseTexts } from "../../messages/releases";
 import type { OwnAllocation } from "../../common/api";
 import { Page } from "../../common/Page";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
@@ -9,7 +9,7 @@ import { AllocationCard } from "./AllocationCard";
 export function AllocationsPage() {
   const loaded = useLoaded<OwnAllocation[]>("/api/allocations/me", () => 30_000);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
-  const text = messages.allocation;
+  const text = releaseTexts.allocation;
   return (
     <Page title={text.title} class="account stack">
       <h1>{text.title}</h1>

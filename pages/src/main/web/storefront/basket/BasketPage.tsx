@@ -1,4 +1,5 @@
 import { messages } from "../../messages";
+import { orderTexts } from "../../messages/orders";
 import type { Wine } from "../../common/api";
 import { money } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -12,13 +13,13 @@ import { basket, changeQuantity, emptyBasket, removeFromBasket, type BasketLine 
 /** The basket. It reserves no stock, so there is no countdown. */
 export function BasketPage() {
   const lines = basket.use();
-  const text = messages.basket;
+  const text = orderTexts.basket;
   return (
     <Page title={text.title} class="order basket">
       <h1>{text.title}</h1>
       {lines.length === 0 ? (
         <p>
-          {text.empty} <a href="/">{messages.orders.showWines}</a>
+          {text.empty} <a href="/">{orderTexts.orders.showWines}</a>
         </p>
       ) : (
         <>
@@ -42,7 +43,7 @@ function Line({ line: { wine, quantity } }: { line: BasketLine }) {
   const { data, problem } = useLoaded<Wine>(`/api/products/${wine.id}`, () => 10_000);
   const isDeleted = problem?.code === "PRODUCT_NOT_FOUND";
   const now = data ?? (isDeleted ? { ...wine, available: 0, forSale: false } : wine);
-  const text = messages.basket;
+  const text = orderTexts.basket;
   return (
     <li class="line">
       <Label of={now} />

@@ -12,7 +12,7 @@ import { CancelButton } from "./CancelButton";
 import { MoreTimeButton } from "./MoreTimeButton";
 import { PayButton } from "./PayButton";
 import { UnderWay, type OrderProps } from "./OrderStatus";
-import { bottlesOf } from "./Timeline";
+import { bottlesOf } from "./facts";
 import { usePayment } from "./usePayment";
 
 /** Seconds left at which screen readers announce the time. */

@@ -1,4 +1,5 @@
 import { messages } from "../../messages";
+import { orderTexts } from "../../messages/orders";
 import type { Order, OrderLine, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
 import { ConfirmButton } from "../../common/ConfirmButton";
@@ -19,7 +20,7 @@ type Props = { order: Order; line: OrderLine; of: Loaded<Withdrawals> };
 
 /** Offers to give bottles of a line back, or tells how that goes on. */
 export function GiveBack({ order, line, of }: Props) {
-  const text = messages.withdrawal;
+  const text = orderTexts.withdrawal;
   const requested = of.data?.withdrawals.filter(
     ({ productId, status }) => productId === line.productId && status === "REQUESTED",
   );

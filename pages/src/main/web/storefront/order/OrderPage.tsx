@@ -1,4 +1,4 @@
-import { messages } from "../../messages";
+import { orderTexts } from "../../messages/orders";
 import type { Order } from "../../common/api";
 import { Page } from "../../common/Page";
 import { Unloaded } from "../Unloaded";
@@ -12,7 +12,7 @@ export function OrderPage({ id }: { id: string }) {
   const { loaded, entries, refunds, reload } = useOrder(id);
   const order = loaded.data;
   if (!order) return <Unloaded loaded={loaded} />;
-  const text = messages.order;
+  const text = orderTexts.order;
   return (
     <Page title={text.title(numberOf(order))} class="order">
       <h1>{text.title(numberOf(order))}</h1>
@@ -23,7 +23,7 @@ export function OrderPage({ id }: { id: string }) {
             (state !== "REFUNDED" || message) && (
               <p key={id} class="notice">
                 {state === "REFUNDED"
-                  ? messages.timeline.refunded(amount)
+                  ? orderTexts.timeline.refunded(amount)
                   : text.refunds[state](amount)}{" "}
                 {settlement} {message}
               </p>

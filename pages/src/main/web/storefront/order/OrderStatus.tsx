@@ -7,7 +7,7 @@ import { StatusPanel } from "../StatusPanel";
 import { AwaitingPayment } from "./AwaitingPayment";
 import { CancelButton } from "./CancelButton";
 import { MissingAddress } from "./MissingAddress";
-import { moneyOf } from "./Timeline";
+import { moneyOf } from "./facts";
 
 export type OrderProps = { order: Order; reload: () => Promise<unknown> };
 

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { messages } from "../../messages";
 import { delivery } from "../../messages/delivery";
+import { orderTexts } from "../../messages/orders";
 import { placeIn } from "../../common/address";
 import type { Order, OrderLine, Store, Wine } from "../../common/api";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
@@ -14,7 +15,7 @@ import { OrderAgain } from "./OrderAgain";
 import type { OrderProps } from "./OrderStatus";
 
 export function OrderSummary({ order, reload }: OrderProps) {
-  const text = messages.order;
+  const text = orderTexts.order;
   const withdrawals = useWithdrawals(order);
   // Lines of a sale event cannot be cancelled separately.
   const canCancelLines =
@@ -145,10 +146,10 @@ function Line({ line, children }: { line: OrderLine; children: ComponentChildren
             ? messages.bottles(line.quantity)
             : wine && (wine.packSize ?? 1) > 1
               ? `${number(line.quantity)} × ${money(line.unitPrice)}`
-              : messages.order.bottlesAt(line.quantity, money(line.unitPrice))}
+              : orderTexts.order.bottlesAt(line.quantity, money(line.unitPrice))}
         </p>
         {line.shownPrice !== undefined && (
-          <p class="notice warning">{messages.order.priceRose(money(line.shownPrice))}</p>
+          <p class="notice warning">{orderTexts.order.priceRose(money(line.shownPrice))}</p>
         )}
         {children}
       </div>

@@ -1,4 +1,5 @@
 import { messages } from "../../messages";
+import { orderTexts } from "../../messages/orders";
 import type { Order, PageOf, Wine } from "../../common/api";
 import { useSecondsLeft } from "../../common/Countdown";
 import { day, money } from "../../common/format";
@@ -8,7 +9,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { AccountPage } from "../account/AccountPage";
 import { Unloaded } from "../Unloaded";
 import { OrderAgain } from "./OrderAgain";
-import { bottlesOf } from "./Timeline";
+import { bottlesOf } from "./facts";
 
 /** The customer's orders. Those that have to be paid come first. */
 export function OrdersPage() {
@@ -26,7 +27,7 @@ export function OrdersPage() {
     <AccountPage tab="orders">
       {orders.length === 0 && (
         <p>
-          {messages.orders.none} <a href="/">{messages.orders.showWines}</a>
+          {orderTexts.orders.none} <a href="/">{orderTexts.orders.showWines}</a>
         </p>
       )}
       <ul class="lines">
@@ -48,8 +49,8 @@ function Row({ order }: { order: Order }) {
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
         <a class="name" href={`/orders/${order.id}`}>
-          {wine ? titleOf(wine) : (first?.name ?? messages.withdrawal.allBack)}{" "}
-          {more > 0 && messages.orders.andMore(more)}
+          {wine ? titleOf(wine) : (first?.name ?? orderTexts.withdrawal.allBack)}{" "}
+          {more > 0 && orderTexts.orders.andMore(more)}
         </a>
         <p class="soft">
           {day(order.placedAt)}, {messages.bottles(bottlesOf(order))}
@@ -81,7 +82,7 @@ const LOOKS = {
 
 function Badge({ order }: { order: Order }) {
   const seconds = useSecondsLeft(order.status === "NOTPAYED" ? order.paymentDueAt : undefined);
-  const text = messages.orders;
+  const text = orderTexts.orders;
   if (order.refunded) return <span class="badge ended">{text.refunded}</span>;
   return (
     <>

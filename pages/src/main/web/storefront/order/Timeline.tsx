@@ -1,13 +1,15 @@
 import { messages } from "../../messages";
+import { orderTexts } from "../../messages/orders";
 import type { Order, TimelineEntry } from "../../common/api";
 import { seconds } from "../../common/format";
 import { language } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { member } from "../../common/member";
+import { moneyOf } from "./facts";
 
 /** The events of an order, and the next step at the end. */
 export function Timeline({ order, entries }: { order: Order; entries: TimelineEntry[] }) {
-  const text = messages.timeline;
+  const text = orderTexts.timeline;
   const next = !order.hold && !order.refunded && text.next[order.status];
   return (
     <ol class="timeline">
@@ -34,7 +36,7 @@ export function Timeline({ order, entries }: { order: Order; entries: TimelineEn
 
 /** The text of an entry in the customer's language; undefined if it is not shown. */
 function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string | undefined {
-  const text = messages.timeline;
+  const text = orderTexts.timeline;
   const { step, outcome, reason } = entry;
   // The order has today's numbers, an entry those of its time. The version before sends none.
   const { amount, bottles } = entry;
@@ -108,16 +110,3 @@ function amountDue(entry: TimelineEntry, all: TimelineEntry[], order: Order) {
     );
   return next ? (next.amount ?? entry.amount) : order.total;
 }
-
-/** Whether the money of an ended order is returned already, still being returned, was only authorised, or
- * was never asked for. Some providers charge when they authorise. */
-export function moneyOf(entries: TimelineEntry[]): "none" | "released" | "returning" | "returned" {
-  const payments = entries.filter(({ step }) => step === "PAYMENT");
-  if (payments.some(({ outcome }) => outcome === "ENDED")) return "returned";
-  // The payment has three completed steps: authorised, stock committed, captured.
-  const done = payments.filter(({ outcome }) => outcome === "DONE").length;
-  return done === 0 ? "none" : done < 3 ? "released" : "returning";
-}
-
-export const bottlesOf = ({ lines }: Order) =>
-  lines.reduce((sum, { quantity }) => sum + quantity, 0);

@@ -1,4 +1,5 @@
 import { messages } from "../../messages";
+import { releaseTexts } from "../../messages/releases";
 import type { PageOf, SaleEvent, Wine } from "../../common/api";
 import { longDay, time, money } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -10,7 +11,7 @@ import { Unloaded } from "../Unloaded";
 export function ReleasesPage() {
   const loaded = useLoaded<PageOf<SaleEvent>>("/api/events?size=100", () => 30_000);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
-  const text = messages.releases;
+  const text = releaseTexts.releases;
   const byStart = loaded.data.content.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt));
   const isOver = ({ status }: SaleEvent) => status === "CLOSED";
   const events = [
@@ -59,7 +60,7 @@ function Row({ event }: { event: SaleEvent }) {
       <span>{price && money(price)}</span>
       <div class="row">
         <span class={`badge ${LOOKS[event.status]}`}>
-          {messages.releases.statuses[event.status]}
+          {releaseTexts.releases.statuses[event.status]}
         </span>
       </div>
     </li>

@@ -1,6 +1,8 @@
-import { useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { messages } from "../../messages";
 import type { Api, OwnAllocation, PageOf, SaleEvent, Wine } from "../../common/api";
+import { now } from "../../common/clock";
+import { time } from "../../common/format";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { isLoggedIn } from "../../common/session";
@@ -33,16 +35,21 @@ export function ShelfPage() {
     .filter(({ status }) => status !== "CLOSED")
     .sort((a, b) => a.startsAt.localeCompare(b.startsAt));
   const first = releases.find(({ status }) => status !== "SOLD_OUT");
-  const released = useLoaded<Wine>(first && `/api/products/${first.productId}`);
+  const listed = wines.data?.content.find(({ id }) => id === first?.productId);
+  const released = useLoaded<Wine>(
+    first && wines.data && !listed ? `/api/products/${first.productId}` : undefined,
+  );
   const hasCards = !isSearching && isLoggedIn();
   const allocations = useLoaded<OwnAllocation[]>(hasCards ? "/api/allocations/me" : undefined);
   const later = useLaterPages();
+  // The first time takes a phone 50 ms. Spent while the wines load, it does not delay their drawing.
+  useEffect(() => void setTimeout(time, 0, now()), []);
   if (!wines.data) return <Unloaded loaded={wines} />;
   if (!events.data) return <Unloaded loaded={events} />;
 
   const { content, page, match = "EXACT" } = wines.data;
   const next = !isSearching && first;
-  const wineOfNext = [released.data, ...content].find((it) => it?.id === first?.productId);
+  const wineOfNext = [listed, released.data].find((it) => it?.id === first?.productId);
   // A picture or a longer name that came later would push the wines down.
   if (next && !wineOfNext && !released.data && !released.problem)
     return <Unloaded loaded={released} />;

@@ -1,0 +1,14 @@
+import type { Order, TimelineEntry } from "../../common/api";
+
+/** Whether the money of an ended order is returned already, still being returned, was only authorised, or
+ * was never asked for. Some providers charge when they authorise. */
+export function moneyOf(entries: TimelineEntry[]): "none" | "released" | "returning" | "returned" {
+  const payments = entries.filter(({ step }) => step === "PAYMENT");
+  if (payments.some(({ outcome }) => outcome === "ENDED")) return "returned";
+  // The payment has three completed steps: authorised, stock committed, captured.
+  const done = payments.filter(({ outcome }) => outcome === "DONE").length;
+  return done === 0 ? "none" : done < 3 ? "released" : "returning";
+}
+
+export const bottlesOf = ({ lines }: Order) =>
+  lines.reduce((sum, { quantity }) => sum + quantity, 0);
