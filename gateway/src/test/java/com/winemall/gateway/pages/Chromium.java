@@ -35,8 +35,14 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
     /// Timeout of assertions, for slow machines.
     private static final double TIMEOUT_MILLIS = 30_000;
 
+    /// The first builds no window for each test, and needs far less CPU.
     private static final List<String> NAMES =
-            List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
+            List.of(
+                    "chromium-headless-shell",
+                    "chromium",
+                    "chromium-browser",
+                    "google-chrome",
+                    "google-chrome-stable");
 
     /// No connections to Google's servers.
     private static final List<String> ARGUMENTS =
@@ -89,8 +95,10 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
 
     private static Optional<Path> installed() {
         var onPath =
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .flatMap(directory -> NAMES.stream().map(name -> Path.of(directory, name)));
+                NAMES.stream()
+                        .flatMap(name ->
+                                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                                        .map(directory -> Path.of(directory, name)));
         var onMac = Path.of("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome");
         return Stream.concat(onPath, Stream.of(onMac)).filter(Files::isExecutable).findFirst();
     }
