@@ -26,6 +26,7 @@ public final class Bench {
     private static final int PRODUCTS = 100;
     private static final int EARLY = 5_000;
     private static final int LATE = 1_000;
+    private static final int VISITORS_AT_ONCE = 16;
 
     private static final Duration CONNECTED_BEFORE = Duration.ofSeconds(15);
 
@@ -136,8 +137,8 @@ public final class Bench {
         }
     }
 
-    /// Measures a sale event at which all come at the start, each on a connection of their own.
-    /// There is a bottle for one in ten.
+    /// Measures a sale event at which all have its page open and press the button at the start,
+    /// each on a connection of their own. There is a bottle for one in ten.
     ///
     /// @param lead from planning the event to its start
     /// @return whether exactly these were admitted, and all others were told that it is sold out
@@ -151,7 +152,18 @@ public final class Bench {
         var start = Instant.now().plus(lead);
         var admitted = new AtomicInteger();
         try (var client = new EntryClient(gateway, plan(people, units, start))) {
-            await(start.minus(CONNECTED_BEFORE));
+            var visits =
+                    new Load(VISITORS_AT_ONCE, 0)
+                            .run(people, i -> client.openPage(customers.get(i)));
+            var connecting = start.minus(CONNECTED_BEFORE);
+            if (visits.wrong() > 0 || Instant.now().isAfter(connecting)) {
+                out.printf(
+                        "%d pages opened in %d s, %d failed; try a longer --lead%n",
+                        visits.right(), visits.took().toSeconds(), visits.wrong());
+                out.flush();
+                return false;
+            }
+            await(connecting);
             client.connect(people);
             await(start);
             boolean allAnswered =

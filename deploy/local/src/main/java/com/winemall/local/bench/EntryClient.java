@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -46,15 +47,22 @@ final class EntryClient implements AutoCloseable {
         }
     }
 
+    /// The request of each page that reaches order-service. It and the gateway then know the token.
+    ///
+    /// @return whether it was answered
+    boolean openPage(Customer customer) {
+        return send(request("GET", "/api/closure", customer)).equals("status 200");
+    }
+
     /// Repeats the request while the answer is 503.
     ///
     /// @return the outcome, the code of the problem, or what went wrong
     String enter(Customer customer) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        var outcome = send(customer);
+        var outcome = send(entry(customer));
         while (outcome.equals(NOT_NOW) && System.nanoTime() < deadline) {
             LockSupport.parkNanos(BETWEEN_ATTEMPTS.toNanos());
-            outcome = send(customer);
+            outcome = send(entry(customer));
         }
         return outcome;
     }
@@ -64,14 +72,23 @@ final class EntryClient implements AutoCloseable {
         idle.forEach(connection -> connection.close(CloseMode.GRACEFUL));
     }
 
-    private String send(Customer customer) {
-        var request = new BasicClassicHttpRequest("POST", "/api/events/" + event + "/entries");
+    private ClassicHttpRequest request(String method, String path, Customer customer) {
+        var request = new BasicClassicHttpRequest(method, path);
         request.addHeader("Host", gateway.getAuthority());
         request.addHeader("Authorization", "Bearer " + customer.accessToken());
+        return request;
+    }
+
+    private ClassicHttpRequest entry(Customer customer) {
+        var request = request("POST", "/api/events/" + event + "/entries", customer);
         request.addHeader("Idempotency-Key", event);
         request.addHeader("Content-Type", "application/json");
         request.addHeader("Content-Length", BODY.length());
         request.setEntity(new StringEntity(BODY, ContentType.APPLICATION_JSON));
+        return request;
+    }
+
+    private String send(ClassicHttpRequest request) {
         var connection = idle.poll();
         try {
             connection = connection == null ? connection() : connection;

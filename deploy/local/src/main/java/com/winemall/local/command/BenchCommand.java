@@ -60,7 +60,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--lead",
             description =
                     "For rush: seconds from planning the event to its start (default: ${DEFAULT-VALUE}).")
-    int lead = 60;
+    int lead = 90;
 
     @Spec CommandSpec spec;
 
