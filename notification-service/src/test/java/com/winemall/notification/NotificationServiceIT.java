@@ -529,6 +529,21 @@ class NotificationServiceIT {
     }
 
     @Test
+    void a_place_in_a_queue_is_not_announced_after_its_end() {
+        var event = new EventId(UuidCreator.getTimeOrderedEpoch());
+        USERS.send(registered("Jane", "en"));
+        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE));
+        await().until(() -> SES.mailsTo(address).size() == 1);
+
+        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, DUE));
+        QUEUES.send(new QueueJoined(event, customer, 8, "Evening", 5, DUE));
+
+        await().until(() ->
+                SES.mailsTo(address).stream().anyMatch(mail -> mail.subject().endsWith("Evening")));
+        assertThat(list("?recipient=" + address).at("/page/totalElements").asInt()).isEqualTo(2);
+    }
+
+    @Test
     void a_customer_gets_one_mail_when_joining_a_queue_and_one_when_it_closes() {
         var event = new EventId(UuidCreator.getTimeOrderedEpoch());
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
