@@ -76,7 +76,7 @@ public record RefundRules(Order order, OrderBatch batch) {
 
     private boolean isNothingKept() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
-        return payment.status() != PaymentStatus.CAPTURED || payment.rest() == 0;
+        return payment.status() == PaymentStatus.RETURNED || payment.rest() == 0;
     }
 
     private @Nullable String messageOf(Refund refund) {
