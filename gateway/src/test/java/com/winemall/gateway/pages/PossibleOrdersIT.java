@@ -62,12 +62,15 @@ class PossibleOrdersIT {
     void customers_can_read_each_order(Page page) {
         StorefrontIT.logIn(page, address);
 
-        for (var id : shop.orders.keySet()) {
+        shop.orders.forEach((id, order) -> {
             go(page, "/orders/" + id, id);
-            assertThat(page.locator(".timeline li").nth(3)).isVisible();
+            // In a rush the saga starts later, so the page asks for no timeline.
+            boolean isInRush =
+                    order.containsKey("eventId") && "PENDING".equals(order.get("status"));
+            assertThat(page.locator(".timeline li").nth(isInRush ? 0 : 3)).isVisible();
             assertThat(page.locator(".status-panel > h2")).not().isEmpty();
             assertComplete(page);
-        }
+        });
     }
 
     @Test
