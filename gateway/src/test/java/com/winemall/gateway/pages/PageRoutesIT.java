@@ -105,7 +105,7 @@ class PageRoutesIT {
 
         assertThat(assets).hasSizeGreaterThanOrEqualTo(2);
         assertThat(document).contains("/assets/" + language).doesNotContain("/assets/" + other);
-        assertThat(size).isLessThan(49_000);
+        assertThat(size).isLessThan(45_700);
     }
 
     @ParameterizedTest
