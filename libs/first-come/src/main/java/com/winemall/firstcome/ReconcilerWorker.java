@@ -3,7 +3,6 @@ package com.winemall.firstcome;
 import com.winemall.starter.worker.Worker;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
@@ -25,8 +24,6 @@ class ReconcilerWorker extends Worker {
     private final ConsistencyMonitor monitor;
     private final Clock clock;
     private final Duration interval;
-
-    private Instant lastRun = Instant.EPOCH;
 
     ReconcilerWorker(
             DirtyPools dirtyPools,
@@ -56,16 +53,19 @@ class ReconcilerWorker extends Worker {
         return 2;
     }
 
+    /// Not paced by the wall clock: if that is set back, this would wait as long, and so would a
+    /// stop.
     @Override
     protected void work() throws InterruptedException {
+        long nextRun = System.nanoTime();
         while (isRunning()) {
             try {
-                var untilNextRun = interval.minus(Duration.between(lastRun, clock.instant()));
+                var untilNextRun = Duration.ofNanos(nextRun - System.nanoTime());
                 dirtyPools
                         .take(untilNextRun)
                         .forEach(poolId -> logFailure(poolId, () -> reconciler.reconcile(poolId)));
-                if (!clock.instant().isBefore(lastRun.plus(interval))) {
-                    lastRun = clock.instant();
+                if (System.nanoTime() - nextRun >= 0) {
+                    nextRun = System.nanoTime() + interval.toNanos();
                     reconcileAll();
                 }
             } catch (RuntimeException e) {
