@@ -42,7 +42,7 @@ export function ShelfPage() {
   const hasCards = !isSearching && isLoggedIn();
   const allocations = useLoaded<OwnAllocation[]>(hasCards ? "/api/allocations/me" : undefined);
   const later = useLaterPages();
-  // The first time takes a phone 50 ms. Spent while the wines load, it does not delay their drawing.
+  // The first date format is slow to create. Done while the wines load, it does not delay them.
   useEffect(() => void setTimeout(time, 0, now()), []);
   if (!wines.data) return <Unloaded loaded={wines} />;
   if (!events.data) return <Unloaded loaded={events} />;
