@@ -3,17 +3,10 @@ package com.winemall.order.ordering.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.core.Order;
-import com.winemall.order.core.OrderSettings;
 import com.winemall.order.member.AgeSettings;
 import com.winemall.order.member.Members;
 import com.winemall.order.ordering.Orders;
-import com.winemall.order.ordering.PlaceOrder;
-import com.winemall.order.ordering.PlaceOrderHandler;
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
-import com.winemall.starter.messaging.MessageTracing;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -25,7 +18,6 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
-import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.http.HttpHeaders;
@@ -42,38 +34,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/customers/{id}/orders")
 class CustomerOrderController {
 
-    private final PlaceOrderHandler placing;
+    private final NewOrders newOrders;
     private final Orders orders;
     private final Members members;
     private final AgeSettings age;
-    private final Idempotency idempotency;
-    private final MessageTracing tracing;
-    private final OrderSettings settings;
-    private final ConsumerLaw law;
-    private final FreshIds ids;
-    private final Clock clock;
 
-    CustomerOrderController(
-            PlaceOrderHandler placing,
-            Orders orders,
-            Members members,
-            AgeSettings age,
-            Idempotency idempotency,
-            MessageTracing tracing,
-            OrderSettings settings,
-            ConsumerLaw law,
-            FreshIds ids,
-            Clock clock) {
-        this.placing = placing;
+    CustomerOrderController(NewOrders newOrders, Orders orders, Members members, AgeSettings age) {
+        this.newOrders = newOrders;
         this.orders = orders;
         this.members = members;
         this.age = age;
-        this.idempotency = idempotency;
-        this.tracing = tracing;
-        this.settings = settings;
-        this.law = law;
-        this.ids = ids;
-        this.clock = clock;
     }
 
     /// Newest first.
@@ -103,29 +73,13 @@ class CustomerOrderController {
         }
         var customer = new CustomerId(id);
         requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
-        var order =
-                body.order(
-                        new OrderId(ids.next()),
-                        customer,
-                        settings.times(),
-                        settings.fulfilment(),
-                        law.country(),
-                        clock.instant(),
-                        tracing.sampledTraceparent(),
-                        new Order.Staff(staff.id(), staff.name()));
+        var order = newOrders.of(body, customer, new Order.Staff(staff.id(), staff.name()));
         var accepted =
                 ResponseEntity.accepted()
                         .location(URI.create("/api/orders/" + order.id()))
                         .body(OrderView.forStaff(order));
-        var key = idempotency.keyOf(staff, request);
-        var fingerprint = idempotency.fingerprint(request, body);
-        var answer = key == null ? null : idempotency.stored(key, fingerprint, accepted);
-        return switch (placing.handle(new PlaceOrder(order, answer))) {
-            case PlaceOrder.Outcome.Placed _ -> accepted;
-            case PlaceOrder.Outcome.Repeated(var earlier) ->
-                    idempotency.replay(earlier, fingerprint);
-            case PlaceOrder.Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
-        };
+        var earlier = newOrders.placeOnce(staff, request, body, order, accepted);
+        return earlier == null ? accepted : earlier;
     }
 
     /// Staff cannot vouch for a caller's age: only the agency's check counts.

@@ -2,20 +2,11 @@ package com.winemall.order.ordering.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.core.FulfilmentSettings;
 import com.winemall.order.core.Order;
 import com.winemall.order.core.OrderStatus;
-import com.winemall.order.core.OrderTimes;
 import com.winemall.order.ordering.OrderWatchers;
 import com.winemall.order.ordering.Orders;
-import com.winemall.order.ordering.PlaceOrder;
-import com.winemall.order.ordering.PlaceOrderHandler;
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.starter.FreshIds;
-import com.winemall.starter.idempotency.Idempotency;
-import com.winemall.starter.idempotency.StoredAnswer;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
-import com.winemall.starter.messaging.MessageTracing;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -25,7 +16,6 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
@@ -44,38 +34,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/orders")
 class OrderController {
 
-    private final PlaceOrderHandler placing;
+    private final NewOrders newOrders;
     private final Orders orders;
     private final OrderWatchers watchers;
-    private final Idempotency idempotency;
-    private final MessageTracing tracing;
-    private final OrderTimes times;
-    private final FulfilmentSettings fulfilment;
-    private final ConsumerLaw law;
-    private final FreshIds ids;
-    private final Clock clock;
 
-    OrderController(
-            PlaceOrderHandler placing,
-            Orders orders,
-            OrderWatchers watchers,
-            Idempotency idempotency,
-            MessageTracing tracing,
-            OrderTimes times,
-            FulfilmentSettings fulfilment,
-            ConsumerLaw law,
-            FreshIds ids,
-            Clock clock) {
-        this.placing = placing;
+    OrderController(NewOrders newOrders, Orders orders, OrderWatchers watchers) {
+        this.newOrders = newOrders;
         this.orders = orders;
         this.watchers = watchers;
-        this.idempotency = idempotency;
-        this.tracing = tracing;
-        this.times = times;
-        this.fulfilment = fulfilment;
-        this.law = law;
-        this.ids = ids;
-        this.clock = clock;
     }
 
     /// Accepts an order. The saga then decides in the background; with `Prefer: wait` the answer
@@ -94,38 +60,16 @@ class OrderController {
         if (body.whenOutOfStock() == WhenOutOfStock.RESERVE) {
             caller.requireConfirmedEmail();
         }
-        var now = clock.instant();
-        var order =
-                body.order(
-                        new OrderId(ids.next()),
-                        caller.id(),
-                        times,
-                        fulfilment,
-                        law.country(),
-                        now,
-                        tracing.sampledTraceparent(),
-                        null);
+        var order = newOrders.of(body, caller.id(), null);
         var timeout = Preference.wait(prefer);
         try (var watch = watchers.watch(order.id())) {
-            return switch (placing.handle(command(caller, request, body, order))) {
-                case PlaceOrder.Outcome.Placed(var placed) ->
-                        accepted(timeout == null ? placed : watch.await(timeout, placed), timeout);
-                case PlaceOrder.Outcome.Repeated(var answer) ->
-                        repeated(answer, idempotency.fingerprint(request, body), timeout);
-                case PlaceOrder.Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
-            };
+            var accepted = accepted(order, null);
+            var earlier = newOrders.placeOnce(caller, request, body, order, accepted);
+            if (earlier != null) {
+                return timeout == null ? earlier : awaitDecision(earlier, timeout);
+            }
+            return timeout == null ? accepted : accepted(watch.await(timeout, order), timeout);
         }
-    }
-
-    private PlaceOrder command(
-            Caller caller, HttpServletRequest request, NewOrder body, Order order) {
-        var key = idempotency.keyOf(caller, request);
-        var answer =
-                key == null
-                        ? null
-                        : idempotency.stored(
-                                key, idempotency.fingerprint(request, body), accepted(order, null));
-        return new PlaceOrder(order, answer);
     }
 
     private static ResponseEntity<OrderView> accepted(Order order, @Nullable Duration timeout) {
@@ -137,13 +81,8 @@ class OrderController {
     }
 
     /// A repeated request with `Prefer: wait` also waits for the saga's decision.
-    private ResponseEntity<?> repeated(
-            StoredAnswer answer, byte[] fingerprint, @Nullable Duration timeout) {
-        var asStored = idempotency.replay(answer, fingerprint);
-        if (timeout == null) {
-            return asStored;
-        }
-        var location = Objects.requireNonNull(answer.location());
+    private ResponseEntity<?> awaitDecision(ResponseEntity<?> earlier, Duration timeout) {
+        var location = Objects.requireNonNull(earlier.getHeaders().getLocation()).getPath();
         var id = new OrderId(UUID.fromString(location.substring(location.lastIndexOf('/') + 1)));
         try (var watch = watchers.watch(id)) {
             var order = orders.find(id).orElseThrow();

@@ -21,17 +21,7 @@ class CustomerOrderControllerTest {
         var members = new KnownMembers();
         var customer = members.add("Kim", true).id().value();
         var controller =
-                new CustomerOrderController(
-                        null,
-                        null,
-                        members,
-                        new AgeSettings(adultCheck),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null);
+                new CustomerOrderController(null, null, members, new AgeSettings(adultCheck));
         var body =
                 new NewOrder(
                         List.of(new NewOrder.Line(UUID.randomUUID(), 1, null)),
