@@ -30,6 +30,7 @@ import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.Pools;
 import com.winemall.order.OrderApplication;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.event.history.EntryHistory;
 import com.winemall.order.live.OpenPage;
 import com.winemall.starter.secret.LocalMall;
 import com.winemall.test.TestTokens;

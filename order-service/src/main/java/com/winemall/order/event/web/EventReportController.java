@@ -6,13 +6,13 @@ import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.PoolAudit;
 import com.winemall.firstcome.PoolAudits;
 import com.winemall.firstcome.Statistics;
-import com.winemall.order.event.EntryHistory;
-import com.winemall.order.event.EntryHistory.Holder;
-import com.winemall.order.event.EntryHistory.PastEntry;
 import com.winemall.order.event.EntryOutcome;
 import com.winemall.order.event.EventCache;
 import com.winemall.order.event.EventStatus;
 import com.winemall.order.event.SaleEvent;
+import com.winemall.order.event.history.EntryHistory;
+import com.winemall.order.event.history.EntryHistory.Holder;
+import com.winemall.order.event.history.EntryHistory.PastEntry;
 import com.winemall.starter.web.Download;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -104,15 +104,14 @@ class EventReportController {
             @RequestParam(required = false) @Nullable EntryOutcome outcome,
             @Valid Paging paging) {
         var event = find(id).id();
-        var entries = history.page(event, outcome, paging.after(), paging.offset(), paging.size());
-        return PageOf.of(entries, paging, () -> history.count(event, outcome));
+        return PageOf.of(
+                history.page(event, outcome, paging), paging, () -> history.count(event, outcome));
     }
 
     @GetMapping("/{id}/holders")
     PageOf<Holder> holders(@PathVariable UUID id, @Valid Paging paging) {
         var event = find(id).id();
-        var holders = history.holders(event, paging.after(), paging.offset(), paging.size());
-        return PageOf.of(holders, paging, () -> history.countHolders(event));
+        return PageOf.of(history.holders(event, paging), paging, () -> history.countHolders(event));
     }
 
     private SaleEvent find(UUID id) {

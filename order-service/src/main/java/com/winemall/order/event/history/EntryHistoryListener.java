@@ -1,8 +1,7 @@
-package com.winemall.order.event.kafka;
+package com.winemall.order.event.history;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.order.event.EntryHistory;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;

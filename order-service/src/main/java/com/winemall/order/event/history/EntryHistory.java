@@ -1,12 +1,15 @@
-package com.winemall.order.event.persistence;
+package com.winemall.order.event.history;
 
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.order.event.EntryHistory;
 import com.winemall.order.event.EntryOutcome;
 import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.Paging;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +18,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 
+/// The table `event_entry`, and the customers who hold units of an event.
 @Repository
-class JdbcEntryHistory implements EntryHistory {
+public class EntryHistory {
 
     private static final String KEPT_AFTER_THE_END = "30 days";
     private static final int DELETED_AT_ONCE = 10_000;
@@ -24,13 +28,13 @@ class JdbcEntryHistory implements EntryHistory {
     private final JdbcClient jdbc;
     private final FreshIds ids;
 
-    JdbcEntryHistory(JdbcClient jdbc, FreshIds ids) {
+    EntryHistory(JdbcClient jdbc, FreshIds ids) {
         this.jdbc = jdbc;
         this.ids = ids;
     }
 
-    @Override
-    public void add(List<EntryDecided> results) {
+    /// Keeps the first result of each kind that a customer got. Results may arrive again.
+    void add(List<EntryDecided> results) {
         jdbc.sql(
                         """
                         insert into event_entry (
@@ -54,13 +58,10 @@ class JdbcEntryHistory implements EntryHistory {
                 .update();
     }
 
-    @Override
-    public List<PastEntry> page(
-            EventId event,
-            @Nullable EntryOutcome outcome,
-            @Nullable UUID after,
-            long offset,
-            int size) {
+    /// The newest first.
+    ///
+    /// @param outcome null for all
+    public List<PastEntry> page(EventId event, @Nullable EntryOutcome outcome, Paging paging) {
         return jdbc.sql(
                         """
                         select id, customer_id, outcome, order_id, number, decided_at as at
@@ -74,14 +75,13 @@ class JdbcEntryHistory implements EntryHistory {
                         """)
                 .param("event", event.value())
                 .param("outcome", outcome == null ? null : outcome.name())
-                .param("after", after)
-                .param("offset", offset)
-                .param("size", size)
+                .param("after", paging.after())
+                .param("offset", paging.offset())
+                .param("size", paging.size())
                 .query(new SimplePropertyRowMapper<>(PastEntry.class))
                 .list();
     }
 
-    @Override
     public long count(EventId event, @Nullable EntryOutcome outcome) {
         return jdbc.sql(
                         """
@@ -96,8 +96,10 @@ class JdbcEntryHistory implements EntryHistory {
                 .single();
     }
 
-    @Override
-    public List<Holder> holders(EventId event, @Nullable UUID after, long offset, int size) {
+    /// Customers whose bottles are set aside and not paid for, in the order of their numbers.
+    ///
+    /// @param paging its `after` is the id of a holder's order
+    public List<Holder> holders(EventId event, Paging paging) {
         return jdbc.sql(
                         """
                         select place.number, place.person as customer_id,
@@ -117,14 +119,13 @@ class JdbcEntryHistory implements EntryHistory {
                         limit :size
                         """)
                 .param("event", event.value())
-                .param("after", after)
-                .param("offset", offset)
-                .param("size", size)
+                .param("after", paging.after())
+                .param("offset", paging.offset())
+                .param("size", paging.size())
                 .query(new SimplePropertyRowMapper<>(Holder.class))
                 .list();
     }
 
-    @Override
     public long countHolders(EventId event) {
         return jdbc.sql(
                         """
@@ -135,7 +136,7 @@ class JdbcEntryHistory implements EntryHistory {
                 .single();
     }
 
-    @Override
+    /// Deletes the entries of events that ended long ago.
     @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
     public void deleteOld() {
         int deleted;
@@ -156,4 +157,25 @@ class JdbcEntryHistory implements EntryHistory {
                             .update();
         } while (deleted == DELETED_AT_ONCE);
     }
+
+    /// @param outcome text, because a newer version of this service may have written others
+    /// @param number position among the admitted customers, from 1
+    public record PastEntry(
+            UUID id,
+            CustomerId customerId,
+            String outcome,
+            @Nullable OrderId orderId,
+            @Nullable Long number,
+            Instant at) {}
+
+    /// @param since when the customer was admitted
+    /// @param paymentDueAt absent until the saga has decided
+    public record Holder(
+            long number,
+            CustomerId customerId,
+            OrderId orderId,
+            int quantity,
+            String orderStatus,
+            Instant since,
+            @Nullable Instant paymentDueAt) {}
 }

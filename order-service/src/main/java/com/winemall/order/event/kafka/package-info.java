@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.order.event.kafka;
-
-import org.jspecify.annotations.NullMarked;
