@@ -1,13 +1,14 @@
 package com.winemall.order.ordering;
 
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.core.Cancelled;
+import com.winemall.order.core.LockedOrder;
 import com.winemall.order.core.Order;
 import com.winemall.order.core.OrderStatus;
 import com.winemall.order.core.OrderTimes;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -19,14 +20,11 @@ public class CancelOrderHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CancelOrderHandler.class);
 
-    private final Orders orders;
     private final OrderBatches batches;
     private final OrderWatchers watchers;
     private final OrderTimes times;
 
-    CancelOrderHandler(
-            Orders orders, OrderBatches batches, OrderWatchers watchers, OrderTimes times) {
-        this.orders = orders;
+    CancelOrderHandler(OrderBatches batches, OrderWatchers watchers, OrderTimes times) {
         this.batches = batches;
         this.watchers = watchers;
         this.times = times;
@@ -34,48 +32,26 @@ public class CancelOrderHandler {
 
     /// Waits for a payment under way to end first.
     ///
-    /// @param operator may cancel any order, and others only their own
-    /// @param note the reason in the caller's words
-    /// @param message of an operator, for the customer
-    /// @return empty if there is no such order, or it belongs to another customer
+    /// @param isAllowed whether the caller may cancel this order
+    /// @param wanted what the caller asks for by cancelling it
+    /// @return empty if there is no such order, or the caller may not
     public Optional<Cancelled> handle(
-            OrderId id,
-            CustomerId who,
-            boolean operator,
-            @Nullable String note,
-            @Nullable String message) {
-        var outcome = cancel(id, who, operator, note, message);
+            OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> wanted) {
+        Function<LockedOrder, Cancelled> cancel = it -> it.cancel(wanted.apply(it.order()));
+        var outcome = batches.change(id, isAllowed, cancel);
         if (outcome.orElse(null) instanceof Cancelled.NotPossible(var order, _)
                 && order.status() == OrderStatus.PAYING) {
             awaitPayment(order);
-            return cancel(id, who, operator, note, message);
+            outcome = batches.change(id, isAllowed, cancel);
+        }
+        if (outcome.orElse(null) instanceof Cancelled.Done) {
+            log.atInfo().addKeyValue("orderId", id).log("order cancellation requested");
         }
         return outcome;
     }
 
     /// Waits some seconds until the order has another status.
     public void awaitPayment(Order order) {
-        try (var watch = watchers.watch(order, it -> it.status() != order.status())) {
-            // It may have ended before the watch began.
-            orders.find(order.id()).ifPresent(watchers::changed);
-            watch.await(times.paymentTimeout(), order);
-        }
-    }
-
-    private Optional<Cancelled> cancel(
-            OrderId id,
-            CustomerId who,
-            boolean operator,
-            @Nullable String note,
-            @Nullable String message) {
-        var outcome =
-                batches.change(
-                        id,
-                        order -> operator || order.customerId().equals(who),
-                        it -> it.cancel(it.order().cancellationBy(who, note, message)));
-        if (outcome.orElse(null) instanceof Cancelled.Done) {
-            log.atInfo().addKeyValue("orderId", id).log("order cancellation requested");
-        }
-        return outcome;
+        watchers.await(order, it -> it.status() != order.status(), times.paymentTimeout());
     }
 }

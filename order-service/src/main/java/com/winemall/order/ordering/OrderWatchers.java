@@ -37,6 +37,14 @@ public class OrderWatchers implements OrderChangeListener {
         return watch(now.id(), order -> order.version() > now.version() && awaited.test(order));
     }
 
+    /// Waits for a later version of the order that matches, which may be stored already.
+    public void await(Order now, Predicate<Order> awaited, Duration atMost) {
+        try (var watch = watch(now, awaited)) {
+            lookAt(now.id());
+            watch.await(atMost, now);
+        }
+    }
+
     private Watch watch(OrderId id, Predicate<Order> awaited) {
         var watch = new Watch(id, awaited);
         watched.compute(

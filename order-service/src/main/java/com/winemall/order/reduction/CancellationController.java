@@ -27,6 +27,7 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -80,15 +81,8 @@ class CancellationController {
 
     private ResponseEntity<?> cancelAll(Caller caller, UUID id, Cancellation body) {
         var outcome =
-                cancelling
-                        .handle(
-                                new OrderId(id),
-                                caller.id(),
-                                caller.has(Role.SUPPORT),
-                                body.reason(),
-                                body.message())
-                        .orElseThrow(() -> OrderProblem.notFound(id));
-        return switch (outcome) {
+                cancelling.handle(new OrderId(id), mayCancel(caller), it -> body.of(it, caller));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Cancelled.Done(var order) -> accepted(caller, order);
             case Cancelled.Already(var order) -> accepted(caller, order);
             case Cancelled.NotPossible(var order, var detail) ->
@@ -101,16 +95,8 @@ class CancellationController {
         var outcome =
                 batches.change(
                         new OrderId(id),
-                        order -> caller.has(Role.SUPPORT) || order.customerId().equals(caller.id()),
-                        it ->
-                                it.reductions()
-                                        .cancel(
-                                                lines,
-                                                it.order()
-                                                        .cancellationBy(
-                                                                caller.id(),
-                                                                body.reason(),
-                                                                body.message())));
+                        mayCancel(caller),
+                        it -> it.reductions().cancel(lines, body.of(it.order(), caller)));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Reduced(var order, _) -> accepted(caller, order);
             case Outcome.Settled(var order) -> accepted(caller, order);
@@ -121,6 +107,10 @@ class CancellationController {
                             detail,
                             Map.of("errors", List.of(new InvalidField("lines", detail))));
         };
+    }
+
+    private static Predicate<Order> mayCancel(Caller caller) {
+        return order -> caller.has(Role.SUPPORT) || order.customerId().equals(caller.id());
     }
 
     private static ResponseEntity<?> accepted(Caller caller, Order order) {
@@ -142,6 +132,10 @@ class CancellationController {
 
         Cancellation {
             message = message == null || message.isBlank() ? null : message.strip();
+        }
+
+        Order.Cancellation of(Order order, Caller caller) {
+            return order.cancellationBy(caller.id(), reason, message);
         }
     }
 }

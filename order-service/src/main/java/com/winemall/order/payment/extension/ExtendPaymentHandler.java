@@ -50,11 +50,7 @@ class ExtendPaymentHandler {
 
     private Outcome awaitReply(Order before) {
         var id = before.id();
-        try (var watch = watchers.watch(before, _ -> true)) {
-            // The reply may have arrived before the watch began.
-            orders.find(id).ifPresent(watchers::changed);
-            watch.await(settings.answerTimeout(), before);
-        }
+        watchers.await(before, _ -> true, settings.answerTimeout());
         var order = orders.find(id).orElseThrow();
         if (!Objects.equals(order.paymentDueAt(), before.paymentDueAt())) {
             return new Outcome.Extended(order);
