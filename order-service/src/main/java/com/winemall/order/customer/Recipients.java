@@ -4,8 +4,8 @@ import com.winemall.contracts.CustomerId;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.regex.Pattern;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -65,11 +65,7 @@ class Recipients {
                                 .formatted(field))
                 .param("part", part)
                 .param("max", FOUND_MAX)
-                .query((row, _) ->
-                        new Recipient(
-                                new CustomerId(row.getObject("customer_id", UUID.class)),
-                                row.getString("name"),
-                                row.getString("phone")))
+                .query(new SimplePropertyRowMapper<>(Recipient.class))
                 .list();
     }
 

@@ -1,7 +1,5 @@
 package com.winemall.order.today;
 
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-
 import com.winemall.order.payment.statement.MoneyMovements;
 import com.winemall.order.payment.statement.MoneyMovements.Sales;
 import com.winemall.order.spreadsheet.Days;
@@ -56,13 +54,7 @@ class TodayController {
                               where status in ('PREPARING', 'READY')) as in_shop
                         left join payment using (order_id)
                         """)
-                .query((row, _) ->
-                        new PaidOrders(
-                                row.getLong("to_pack"),
-                                instantOrNull(row, "oldest_paid_at"),
-                                row.getLong("packed"),
-                                row.getLong("ready"),
-                                row.getLong("on_hold")))
+                .query(PaidOrders.class)
                 .single();
     }
 

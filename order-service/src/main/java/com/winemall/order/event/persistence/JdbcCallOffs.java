@@ -1,7 +1,5 @@
 package com.winemall.order.event.persistence;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -10,8 +8,6 @@ import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.event.CallOff;
 import com.winemall.order.event.CallOffs;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +17,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -36,6 +34,8 @@ class JdbcCallOffs implements CallOffs {
             join customer_order on customer_order.id = event_order.order_id
             where event_order.event_id = :event
             """;
+
+    private static final RowMapper<CallOff> ROW = new SimplePropertyRowMapper<>(CallOff.class);
 
     private final JdbcClient jdbc;
 
@@ -81,7 +81,7 @@ class JdbcCallOffs implements CallOffs {
         return jdbc
                 .sql(SELECT + "where event_id = any(:events::uuid[])")
                 .param("events", texts(events, EventId::value))
-                .query(JdbcCallOffs::callOff)
+                .query(ROW)
                 .list()
                 .stream()
                 .collect(Collectors.toMap(CallOff::eventId, callOff -> callOff));
@@ -94,7 +94,7 @@ class JdbcCallOffs implements CallOffs {
                                 + "where due_at <= :now order by due_at limit :max for update skip locked")
                 .param("now", utc(now))
                 .param("max", max)
-                .query(JdbcCallOffs::callOff)
+                .query(ROW)
                 .list();
     }
 
@@ -110,7 +110,7 @@ class JdbcCallOffs implements CallOffs {
                                 """)
                 .param("event", event.value())
                 .param("max", max)
-                .query(JdbcCallOffs::orderId)
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
                 .set();
     }
 
@@ -153,19 +153,5 @@ class JdbcCallOffs implements CallOffs {
                 .param("max", max)
                 .query((row, _) -> new CustomerId(row.getObject("person", UUID.class)))
                 .list();
-    }
-
-    private static OrderId orderId(ResultSet row, int number) throws SQLException {
-        return new OrderId(row.getObject("id", UUID.class));
-    }
-
-    private static CallOff callOff(ResultSet row, int number) throws SQLException {
-        return new CallOff(
-                new EventId(row.getObject("event_id", UUID.class)),
-                row.getString("message"),
-                instant(row, "requested_at"),
-                row.getObject("told_until", UUID.class),
-                row.getInt("told"),
-                instantOrNull(row, "due_at"));
     }
 }

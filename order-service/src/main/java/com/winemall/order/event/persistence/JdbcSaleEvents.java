@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
@@ -13,6 +14,7 @@ import com.winemall.order.event.EventTimes;
 import com.winemall.order.event.SaleEvent;
 import com.winemall.order.event.SaleEvents;
 import com.winemall.order.event.Tier;
+import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -47,6 +49,33 @@ class JdbcSaleEvents implements SaleEvents {
 
     private final JdbcClient jdbc;
     private final EventTimes times;
+    private final SqlTable<SaleEvent> table =
+            new SqlTable<>(
+                    "sale_event",
+                    "id",
+                    List.of(
+                            column("id", "uuid", SaleEvent::id),
+                            column("name", "text", it -> it.plan().name()),
+                            column("product_id", "uuid", it -> it.plan().productId()),
+                            column("quantity", "integer", it -> it.plan().quantity()),
+                            column("price", "bigint", it -> it.plan().price()),
+                            column("starts_at", "timestamptz", it -> it.plan().startsAt()),
+                            column("ends_at", "timestamptz", it -> it.plan().endsAt()),
+                            column("per_customer", "integer", it -> it.plan().perCustomer()),
+                            column("waiting_line", "boolean", it -> it.plan().waitingLine()),
+                            column(
+                                    "arrivals_per_second",
+                                    "integer",
+                                    it -> it.plan().arrivalsPerSecond()),
+                            column("tiers", "jsonb", it -> json(it.plan().tiers())),
+                            column("payment_window_seconds", "bigint", it -> seconds(it.plan())),
+                            column("status", "text", SaleEvent::status),
+                            column("opens_at", "timestamptz", SaleEvent::opensAt),
+                            column("allotments", "integer", SaleEvent::allotments),
+                            column("available", "integer", SaleEvent::available),
+                            column("due_at", "timestamptz", this::dueAt),
+                            column("earmark_at", "timestamptz", this::earmarkAt),
+                            column("created_at", "timestamptz", SaleEvent::createdAt)));
 
     JdbcSaleEvents(JdbcClient jdbc, EventTimes times) {
         this.jdbc = jdbc;
@@ -55,69 +84,26 @@ class JdbcSaleEvents implements SaleEvents {
 
     @Override
     public void store(Collection<SaleEvent> events) {
-        events.forEach(this::store);
+        table.store(jdbc, events);
     }
 
-    private void store(SaleEvent event) {
-        var plan = event.plan();
+    /// An older version allots a planned event as soon as `due_at` has come, so an earlier time to
+    /// repeat its earmark has a column of its own.
+    private @Nullable Instant earmarkAt(SaleEvent event) {
         var due = event.dueAt();
-        var allotsAt = event.allotsAt(times);
-        // An older version allots a planned event as soon as due_at has come.
         boolean isForEarmark =
-                event.status() == EventStatus.SCHEDULED && due != null && due.isBefore(allotsAt);
-        jdbc.sql(
-                        """
-                        insert into sale_event (
-                            id, name, product_id, quantity, price, starts_at, ends_at,
-                            per_customer, waiting_line, arrivals_per_second, tiers, status,
-                            opens_at, allotments, available, due_at, created_at,
-                            payment_window_seconds, earmark_at)
-                        values (
-                            :id, :name, :product, :quantity, :price, :startsAt, :endsAt,
-                            :perCustomer, :waitingLine, :arrivalsPerSecond, :tiers::jsonb, :status,
-                            :opensAt, :allotments, :available, :dueAt, :createdAt,
-                            :paymentWindow, :earmarkAt)
-                        on conflict (id) do update
-                        set name = excluded.name,
-                            product_id = excluded.product_id,
-                            quantity = excluded.quantity,
-                            price = excluded.price,
-                            starts_at = excluded.starts_at,
-                            ends_at = excluded.ends_at,
-                            per_customer = excluded.per_customer,
-                            waiting_line = excluded.waiting_line,
-                            arrivals_per_second = excluded.arrivals_per_second,
-                            tiers = excluded.tiers,
-                            payment_window_seconds = excluded.payment_window_seconds,
-                            status = excluded.status,
-                            opens_at = excluded.opens_at,
-                            allotments = excluded.allotments,
-                            available = excluded.available,
-                            earmark_at = excluded.earmark_at,
-                            due_at = excluded.due_at
-                        """)
-                .param("id", event.id().value())
-                .param("name", plan.name())
-                .param("product", plan.productId().value())
-                .param("quantity", plan.quantity())
-                .param("price", plan.price())
-                .param("startsAt", utc(plan.startsAt()))
-                .param("endsAt", utc(plan.endsAt()))
-                .param("perCustomer", plan.perCustomer())
-                .param("waitingLine", plan.waitingLine())
-                .param("arrivalsPerSecond", plan.arrivalsPerSecond())
-                .param("tiers", json(plan.tiers()))
-                .param(
-                        "paymentWindow",
-                        plan.paymentWindow() == null ? null : plan.paymentWindow().toSeconds())
-                .param("status", event.status().name())
-                .param("opensAt", utc(event.opensAt()))
-                .param("allotments", event.allotments())
-                .param("available", event.available())
-                .param("dueAt", utc(isForEarmark ? allotsAt : due))
-                .param("earmarkAt", utc(isForEarmark ? due : null))
-                .param("createdAt", utc(event.createdAt()))
-                .update();
+                event.status() == EventStatus.SCHEDULED
+                        && due != null
+                        && due.isBefore(event.allotsAt(times));
+        return isForEarmark ? due : null;
+    }
+
+    private @Nullable Instant dueAt(SaleEvent event) {
+        return earmarkAt(event) == null ? event.dueAt() : event.allotsAt(times);
+    }
+
+    private static @Nullable Long seconds(EventPlan plan) {
+        return plan.paymentWindow() == null ? null : plan.paymentWindow().toSeconds();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package com.winemall.order.ordering.persistence;
 
+import static com.winemall.order.ordering.persistence.OrderRows.SELECT;
+
 import com.winemall.contracts.OrderId;
 import com.winemall.order.core.Order;
 import com.winemall.order.ordering.OrderList;
@@ -69,15 +71,10 @@ class JdbcOrderList implements OrderList {
                             + " ((select number from customer_order where id = :after), :after)";
         }
         return jdbc.sql(
-                        """
-                        select %s
-                        from customer_order
-                        where %s
-                        order by number, id
-                        offset :offset
-                        limit :size
-                        """
-                                .formatted(OrderRows.COLUMNS, where))
+                        SELECT
+                                + "where "
+                                + where
+                                + " order by number, id offset :offset limit :size")
                 .params(parameters(search))
                 .param("settled", settled())
                 .param("after", after == null ? null : after.value())
@@ -119,13 +116,11 @@ class JdbcOrderList implements OrderList {
     @Override
     public List<Order> readyUnder(String pickupCode) {
         return jdbc.sql(
-                        """
-                        select %s
-                        from customer_order
-                        where status = 'READY' and pickup ->> 'code' = :code
-                        order by number, id
-                        """
-                                .formatted(OrderRows.COLUMNS))
+                        SELECT
+                                + """
+                                where status = 'READY' and pickup ->> 'code' = :code
+                                order by number, id
+                                """)
                 .param("code", pickupCode)
                 .query(OrderRows::order)
                 .list();

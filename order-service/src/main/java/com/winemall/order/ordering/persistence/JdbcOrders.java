@@ -1,5 +1,6 @@
 package com.winemall.order.ordering.persistence;
 
+import static com.winemall.order.ordering.persistence.OrderRows.SELECT;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -45,15 +46,7 @@ class JdbcOrders implements Orders {
         if (ids.isEmpty()) {
             return List.of();
         }
-        return jdbc.sql(
-                        """
-                        select %s
-                        from customer_order
-                        where id = any(:ids::uuid[])
-                        order by id
-                        for update
-                        """
-                                .formatted(OrderRows.COLUMNS))
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for update")
                 .param("ids", texts(ids, OrderId::value))
                 .query(OrderRows::order)
                 .list();
@@ -62,15 +55,13 @@ class JdbcOrders implements Orders {
     @Override
     public List<Order> lockDue(Instant now, int max) {
         return jdbc.sql(
-                        """
-                        select %s
-                        from customer_order
-                        where due_at <= :now
-                        order by due_at
-                        limit :max
-                        for update skip locked
-                        """
-                                .formatted(OrderRows.COLUMNS))
+                        SELECT
+                                + """
+                                where due_at <= :now
+                                order by due_at
+                                limit :max
+                                for update skip locked
+                                """)
                 .param("now", utc(now))
                 .param("max", max)
                 .query(OrderRows::order)
@@ -124,10 +115,7 @@ class JdbcOrders implements Orders {
 
     @Override
     public List<Order> findAll(Set<OrderId> ids) {
-        return jdbc.sql(
-                        "select "
-                                + OrderRows.COLUMNS
-                                + " from customer_order where id = any(:ids::uuid[])")
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[])")
                 .param("ids", texts(ids, OrderId::value))
                 .query(OrderRows::order)
                 .list();
@@ -135,7 +123,7 @@ class JdbcOrders implements Orders {
 
     @Override
     public Optional<Order> find(OrderId id) {
-        return jdbc.sql("select " + OrderRows.COLUMNS + " from customer_order where id = :id")
+        return jdbc.sql(SELECT + "where id = :id")
                 .param("id", id.value())
                 .query(OrderRows::order)
                 .optional();
@@ -149,17 +137,15 @@ class JdbcOrders implements Orders {
             long offset,
             int size) {
         return jdbc.sql(
-                        """
-                        select %s
-                        from customer_order
-                        where customer_id = :customer
-                          and (:status::text is null or status = :status::text)
-                          and (:after::uuid is null or id < :after::uuid)
-                        order by id desc
-                        offset :offset
-                        limit :size
-                        """
-                                .formatted(OrderRows.COLUMNS))
+                        SELECT
+                                + """
+                                where customer_id = :customer
+                                  and (:status::text is null or status = :status::text)
+                                  and (:after::uuid is null or id < :after::uuid)
+                                order by id desc
+                                offset :offset
+                                limit :size
+                                """)
                 .param("customer", customer.value())
                 .param("status", status == null ? null : status.name())
                 .param("after", after == null ? null : after.value())

@@ -36,15 +36,16 @@ import tools.jackson.databind.json.JsonMapper;
 final class OrderRows {
 
     /// `select *` would fail when a newer version adds a column during a rolling update.
-    static final String COLUMNS =
+    static final String SELECT =
             """
-            placed_by, placed_by_name,
-            id, customer_id, status, reason, lines, coupon_code, when_out_of_stock, subtotal,
-            discount, delivery_cost, payment_due_at, position, event_id, wait_until, cancel_reason,
-            cancel_note, carrier, tracking_number, due_at, saga_version, version, placed_at,
-            updated_at, traceparent, fulfilment, pickup, terms_version, received_at, hold,
-            reservation_seconds, delivery_note, address_changed_at, packed_at, parcels, refunded,
-            cancel_message, withdrawn_numbers
+            select placed_by, placed_by_name, id, customer_id, status, reason, lines,
+                   coupon_code, when_out_of_stock, subtotal, discount, delivery_cost,
+                   payment_due_at, position, event_id, wait_until, cancel_reason, cancel_note,
+                   carrier, tracking_number, due_at, saga_version, version, placed_at,
+                   updated_at, traceparent, fulfilment, pickup, terms_version, received_at,
+                   hold, reservation_seconds, delivery_note, address_changed_at, packed_at,
+                   parcels, refunded, cancel_message, withdrawn_numbers
+            from customer_order
             """;
 
     /// Lines of older orders lack the newer fields.
@@ -109,17 +110,11 @@ final class OrderRows {
                             column(
                                     "cancel_note",
                                     "text",
-                                    it ->
-                                            it.cancellation() == null
-                                                    ? null
-                                                    : it.cancellation().note()),
+                                    it -> convert(it.cancellation(), Cancellation::note)),
                             column(
                                     "cancel_message",
                                     "text",
-                                    it ->
-                                            it.cancellation() == null
-                                                    ? null
-                                                    : it.cancellation().message()),
+                                    it -> convert(it.cancellation(), Cancellation::message)),
                             column(
                                     "carrier",
                                     "text",
@@ -241,7 +236,7 @@ final class OrderRows {
     }
 
     private static @Nullable String note(Order order) {
-        return order.fulfilment() == null ? null : order.fulfilment().note();
+        return convert(order.fulfilment(), Fulfilment::note);
     }
 
     private static @Nullable String json(@Nullable Object value) {
@@ -254,7 +249,8 @@ final class OrderRows {
         return DiscountShares.add(lines, row.getLong("discount") - shared);
     }
 
-    private static <S, T> @Nullable T convert(@Nullable S value, Function<S, T> conversion) {
+    private static <S, T> @Nullable T convert(
+            @Nullable S value, Function<S, @Nullable T> conversion) {
         return value == null ? null : conversion.apply(value);
     }
 }

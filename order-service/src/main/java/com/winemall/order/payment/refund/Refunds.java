@@ -1,7 +1,5 @@
 package com.winemall.order.payment.refund;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
@@ -11,14 +9,13 @@ import com.winemall.order.core.Refund;
 import com.winemall.order.core.RefundState;
 import com.winemall.order.ordering.OrderTable;
 import com.winemall.starter.jdbc.SqlTable;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -45,6 +42,7 @@ public class Refunds implements OrderTable<Refund> {
                             column("due_at", "timestamptz", Refund::dueAt)));
 
     private static final String COLUMNS = TABLE.names();
+    private static final RowMapper<Refund> ROW = new SimplePropertyRowMapper<>(Refund.class);
 
     /// As the index `refund_open` has it.
     private static final String OPEN = "state in ('REQUESTED', 'ACCEPTED', 'HELD', 'FAILED')";
@@ -64,7 +62,7 @@ public class Refunds implements OrderTable<Refund> {
                         "select %s from refund where order_id = any(:ids::uuid[]) order by requested_at, id"
                                 .formatted(COLUMNS))
                 .param("ids", texts(orders, OrderId::value))
-                .query(Refunds::refund)
+                .query(ROW)
                 .list();
     }
 
@@ -76,7 +74,7 @@ public class Refunds implements OrderTable<Refund> {
     public Optional<Refund> find(UUID id) {
         return jdbc.sql("select " + COLUMNS + " from refund where id = :id")
                 .param("id", id)
-                .query(Refunds::refund)
+                .query(ROW)
                 .optional();
     }
 
@@ -112,7 +110,7 @@ returning %s
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query(Refunds::refund)
+                .query(ROW)
                 .list();
     }
 
@@ -126,7 +124,7 @@ returning %s
                 .param("state", state == null ? null : state.name())
                 .param("offset", offset)
                 .param("size", size)
-                .query(Refunds::refund)
+                .query(ROW)
                 .list();
     }
 
@@ -147,19 +145,4 @@ returning %s
 
     /// @param oldest when the first of them got this state
     record Waiting(RefundState state, long refunds, Instant oldest) {}
-
-    private static Refund refund(ResultSet row, int number) throws SQLException {
-        return new Refund(
-                row.getObject("id", UUID.class),
-                new OrderId(row.getObject("order_id", UUID.class)),
-                row.getLong("amount"),
-                RefundState.valueOf(row.getString("state")),
-                row.getInt("attempt"),
-                row.getString("error"),
-                row.getString("settlement"),
-                row.getString("settled_by"),
-                instant(row, "requested_at"),
-                instant(row, "since"),
-                instantOrNull(row, "due_at"));
-    }
 }
