@@ -191,8 +191,7 @@ public class AllocationRequests {
     private void refuseOutsider(UUID id, Caller caller) {
         var own = allocations.holdings(new EventId(id), caller.id());
         if (own.shareOf(caller.id()) == null && own.drawsOf(caller.id()).isEmpty()) {
-            var refusal = get(id).refusalWithoutShare(clock.instant());
-            AllocationProblem.requireNone(Optional.of(refusal));
+            throw AllocationProblem.of(get(id).refusalWithoutShare(clock.instant()));
         }
     }
 

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -57,15 +58,8 @@ class AllocationEvents {
         return view(allocations.get(id));
     }
 
-    EventView change(UUID id, EventChange body) {
-        return view(
-                allocations.replan(
-                        id,
-                        plan -> {
-                            var next = body.applyTo(planOf(plan));
-                            NewEvent.requireValid(next, clock.instant());
-                            return planOf(next);
-                        }));
+    EventView change(UUID id, UnaryOperator<EventPlan> change) {
+        return view(allocations.replan(id, plan -> planOf(change.apply(planOf(plan)))));
     }
 
     EventView open(UUID id) {

@@ -3,6 +3,7 @@ package com.winemall.order.event.web;
 import com.winemall.contracts.EventId;
 import com.winemall.order.event.DeleteEventHandler;
 import com.winemall.order.event.EventCache;
+import com.winemall.order.event.EventPlan;
 import com.winemall.order.event.RunEventHandler;
 import com.winemall.order.event.RunEventHandler.Outcome;
 import com.winemall.order.event.SaleEvent;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -117,18 +119,11 @@ class EventController {
 
     @PatchMapping("/{id}")
     EventView change(@PathVariable UUID id, @Valid @RequestBody EventChange body) {
-        if (allocations.has(id)) {
-            return allocations.change(id, body);
-        }
-        return view(
-                id,
-                running.change(
-                        new EventId(id),
-                        plan -> {
-                            var next = body.applyTo(plan);
-                            NewEvent.requireValid(next, clock.instant());
-                            return next;
-                        }));
+        UnaryOperator<EventPlan> change =
+                plan -> NewEvent.requireValid(body.applyTo(plan), clock.instant());
+        return allocations.has(id)
+                ? allocations.change(id, change)
+                : view(id, running.change(new EventId(id), change));
     }
 
     @DeleteMapping("/{id}")

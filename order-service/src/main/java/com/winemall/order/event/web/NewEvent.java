@@ -48,7 +48,7 @@ record NewEvent(
     private static final Duration AHEAD_MAX = Duration.ofDays(3_660);
 
     /// @throws ProblemException if times or tiers are invalid, or are too far from now
-    static void requireValid(EventPlan plan, Instant now) {
+    static EventPlan requireValid(EventPlan plan, Instant now) {
         List<InvalidField> problems = new ArrayList<>();
         var start = plan.startsAt();
         var end = plan.endsAt();
@@ -69,6 +69,7 @@ record NewEvent(
         if (!problems.isEmpty()) {
             throw ProblemException.invalid(problems);
         }
+        return plan;
     }
 
     /// Every customer is in the last tier, and can have all that is left then.

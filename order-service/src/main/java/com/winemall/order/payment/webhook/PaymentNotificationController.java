@@ -42,29 +42,21 @@ class PaymentNotificationController {
         Map<String, String> first = new HashMap<>();
         headers.forEach(
                 (name, values) -> first.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
-        switch (provider.read(first, body == null ? NOTHING : body)) {
-            case About notice -> {
-                if (!notices.handle(notice)) {
-                    throw sendAgain();
-                }
-            }
-            case DisputeOpened notice -> {
-                if (!notices.handle(notice)) {
-                    throw sendAgain();
-                }
-            }
-            case Unknown _ -> throw sendAgain();
-            case Irrelevant _ -> {}
-            case BadSignature _ ->
-                    throw new ProblemException(
-                            OrderProblem.BAD_SIGNATURE,
-                            "The signature does not match the body, or is too old");
+        boolean isSettled =
+                switch (provider.read(first, body == null ? NOTHING : body)) {
+                    case About notice -> notices.handle(notice);
+                    case DisputeOpened notice -> notices.handle(notice);
+                    case Unknown _ -> false;
+                    case Irrelevant _ -> true;
+                    case BadSignature _ ->
+                            throw new ProblemException(
+                                    OrderProblem.BAD_SIGNATURE,
+                                    "The signature does not match the body, or is too old");
+                };
+        if (!isSettled) {
+            throw new ProblemException(
+                    OrderProblem.PAYMENT_UNAVAILABLE,
+                    "The payment could not be settled; send this again later");
         }
-    }
-
-    private static ProblemException sendAgain() {
-        return new ProblemException(
-                OrderProblem.PAYMENT_UNAVAILABLE,
-                "The payment could not be settled; send this again later");
     }
 }
