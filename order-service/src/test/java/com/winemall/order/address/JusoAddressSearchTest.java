@@ -9,7 +9,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,12 +20,7 @@ class JusoAddressSearchTest {
     private static final String SEARCH = "GET /addrlink/addrLinkApi.do";
     private static final Duration PATIENT = Duration.ofSeconds(20);
 
-    private final ScriptedServer juso = new ScriptedServer();
-
-    @AfterEach
-    void close() {
-        juso.close();
-    }
+    @AutoClose private final ScriptedServer juso = new ScriptedServer();
 
     @Test
     void an_address_is_found_with_its_post_code_and_without_words_that_the_service_refuses() {

@@ -32,13 +32,7 @@ class RefundTest {
     private static final UUID ID = new UUID(0, 7);
     private static final Refund NEW =
             Refund.requested(ID, new OrderId(new UUID(0, 1)), 5_000, NOON, NOON);
-    private static final PaymentSettings SETTINGS =
-            new PaymentSettings(
-                    Duration.ofSeconds(5),
-                    Duration.ofMillis(500),
-                    Duration.ofSeconds(5),
-                    100,
-                    Duration.ofMinutes(10));
+    private static final PaymentSettings SETTINGS = StoredOrder.PAYMENTS;
 
     @Test
     void refusals_are_ten_minutes_and_an_hour_apart_and_the_third_is_for_staff() {

@@ -11,7 +11,7 @@ import com.winemall.test.ScriptedServer;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.client.RestClient;
 
@@ -19,16 +19,11 @@ class UserServiceMembersTest {
 
     private static final String LOOKUP = "POST /api/users/lookups";
 
-    private final ScriptedServer users = new ScriptedServer();
+    @AutoClose private final ScriptedServer users = new ScriptedServer();
     private final Members members =
             new UserServiceMembers(
                     new UserServiceMembers.Settings(Instances.valueOf(users.url())),
                     RestClient.builder());
-
-    @AfterEach
-    void close() {
-        users.close();
-    }
 
     @Test
     void a_long_list_is_asked_for_in_parts_with_the_token_of_the_operator() {

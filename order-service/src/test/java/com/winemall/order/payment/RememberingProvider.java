@@ -4,6 +4,34 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.core.Charge;
 import com.winemall.order.core.PaymentMode;
 import com.winemall.order.core.PaymentProvider;
+import com.winemall.order.core.PaymentProvider.About;
+import com.winemall.order.core.PaymentProvider.ActionRequired;
+import com.winemall.order.core.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.core.PaymentProvider.Authorization;
+import com.winemall.order.core.PaymentProvider.Authorized;
+import com.winemall.order.core.PaymentProvider.BadSignature;
+import com.winemall.order.core.PaymentProvider.CaptureRefused;
+import com.winemall.order.core.PaymentProvider.Captured;
+import com.winemall.order.core.PaymentProvider.Charged;
+import com.winemall.order.core.PaymentProvider.Declined;
+import com.winemall.order.core.PaymentProvider.DisputeOpened;
+import com.winemall.order.core.PaymentProvider.Found;
+import com.winemall.order.core.PaymentProvider.Intent;
+import com.winemall.order.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.core.PaymentProvider.LedgerPage;
+import com.winemall.order.core.PaymentProvider.Money;
+import com.winemall.order.core.PaymentProvider.NotDone;
+import com.winemall.order.core.PaymentProvider.NotKnown;
+import com.winemall.order.core.PaymentProvider.Notice;
+import com.winemall.order.core.PaymentProvider.Opened;
+import com.winemall.order.core.PaymentProvider.PaymentPage;
+import com.winemall.order.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.core.PaymentProvider.RefundFailed;
+import com.winemall.order.core.PaymentProvider.RefundPending;
+import com.winemall.order.core.PaymentProvider.RefundRequest;
+import com.winemall.order.core.PaymentProvider.Refunded;
+import com.winemall.order.core.PaymentProvider.Released;
+import com.winemall.order.core.PaymentProvider.Unknown;
 import com.winemall.order.core.PaymentToken;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +70,10 @@ public final class RememberingProvider implements PaymentProvider {
     public record Books(Money money, int attempt, long authorized, long captured, long returned) {
 
         static final Books EMPTY = new Books(Money.NONE, 0, 0, 0, 0);
+
+        Books with(Money now, long capturedNow, long returnedNow) {
+            return new Books(now, attempt, authorized, capturedNow, returnedNow);
+        }
     }
 
     public synchronized void down(boolean isDown) {
@@ -140,12 +172,7 @@ public final class RememberingProvider implements PaymentProvider {
             case AUTHORIZED -> {
                 put(
                         charge.orderId(),
-                        new Books(
-                                Money.CAPTURED,
-                                books.attempt(),
-                                books.authorized(),
-                                books.captured() + charge.amount(),
-                                0));
+                        books.with(Money.CAPTURED, books.captured() + charge.amount(), 0));
                 yield new Captured();
             }
         };
@@ -161,14 +188,7 @@ public final class RememberingProvider implements PaymentProvider {
         return switch (books.money()) {
             case CAPTURED -> new AlreadyCaptured();
             case NONE, AUTHORIZED, RETURNED -> {
-                put(
-                        charge.orderId(),
-                        new Books(
-                                Money.RETURNED,
-                                books.attempt(),
-                                books.authorized(),
-                                0,
-                                books.authorized()));
+                put(charge.orderId(), books.with(Money.RETURNED, 0, books.authorized()));
                 yield new Released();
             }
         };
@@ -196,10 +216,8 @@ public final class RememberingProvider implements PaymentProvider {
         long returned = books.returned() + amount;
         put(
                 order,
-                new Books(
+                books.with(
                         returned == books.captured() ? Money.RETURNED : Money.CAPTURED,
-                        books.attempt(),
-                        books.authorized(),
                         books.captured(),
                         returned));
     }
@@ -242,27 +260,7 @@ public final class RememberingProvider implements PaymentProvider {
     /// Staff refund a payment at the provider's own pages.
     public synchronized void refundByHand(OrderId order) {
         var books = booksOf(order);
-        put(
-                order,
-                new Books(
-                        Money.RETURNED,
-                        books.attempt(),
-                        books.authorized(),
-                        books.captured(),
-                        books.captured()));
-    }
-
-    /// The issuer drops the authorisation.
-    public synchronized void lapse(OrderId order) {
-        var books = booksOf(order);
-        put(
-                order,
-                new Books(
-                        Money.RETURNED,
-                        books.attempt(),
-                        books.authorized(),
-                        0,
-                        books.authorized()));
+        put(order, books.with(Money.RETURNED, books.captured(), books.captured()));
     }
 
     @Override

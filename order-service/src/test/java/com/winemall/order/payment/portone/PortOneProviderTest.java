@@ -58,7 +58,7 @@ import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,15 +82,10 @@ class PortOneProviderTest {
     private static final Duration PATIENT = Duration.ofSeconds(10);
     private static final byte[] KEY = "a key of sixteen".getBytes(UTF_8);
 
-    private final ScriptedServer portOne = new ScriptedServer();
+    @AutoClose private final ScriptedServer portOne = new ScriptedServer();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
     private final PaymentProvider provider = provider("store-1", PATIENT);
-
-    @AfterEach
-    void close() {
-        portOne.close();
-    }
 
     @Test
     void the_page_is_told_what_the_window_needs() {

@@ -11,6 +11,7 @@ import com.winemall.order.core.PaymentProvider.Money;
 import com.winemall.order.core.PaymentStatus;
 import com.winemall.order.payment.reconciliation.PaymentDifference.Kind;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class PaymentDifferenceTest {
         var payment = payment(ours, refundedHere, captured);
         var entry = new LedgerEntry(ORDER, theirs, amount, refundedThere, WON);
 
-        var difference = PaymentDifference.between(ORDER, payment, entry, WON);
+        var difference = difference(payment, entry);
 
         assertThat(difference.map(it -> it.kind().name()).orElse("")).isEqualTo(kind);
     }
@@ -65,31 +66,16 @@ class PaymentDifferenceTest {
     void money_charged_at_once_is_right_before_the_stock_is_committed() {
         var charged = payment(PaymentStatus.AUTHORIZED, 0, AT);
 
-        assertThat(
-                        PaymentDifference.between(
-                                ORDER,
-                                charged,
-                                new LedgerEntry(ORDER, Money.CAPTURED, 100, 0, WON),
-                                WON))
-                .isEmpty();
+        assertThat(difference(charged, entry(Money.CAPTURED, WON))).isEmpty();
     }
 
     @Test
     void a_payment_that_only_one_side_knows_differs_if_there_is_money() {
-        var entry = new LedgerEntry(ORDER, Money.CAPTURED, 100, 0, WON);
+        var entry = entry(Money.CAPTURED, WON);
 
-        assertThat(PaymentDifference.between(ORDER, null, entry, WON).orElseThrow().kind())
-                .isEqualTo(Kind.UNKNOWN_HERE);
-        assertThat(
-                        PaymentDifference.between(
-                                ORDER,
-                                null,
-                                new LedgerEntry(ORDER, Money.RETURNED, 100, 0, WON),
-                                WON))
-                .isEmpty();
-        assertThat(
-                        PaymentDifference.between(
-                                ORDER, payment(PaymentStatus.CAPTURED, 0, AT), null, WON))
+        assertThat(difference(null, entry).orElseThrow().kind()).isEqualTo(Kind.UNKNOWN_HERE);
+        assertThat(difference(null, entry(Money.RETURNED, WON))).isEmpty();
+        assertThat(difference(payment(PaymentStatus.CAPTURED, 0, AT), null))
                 .map(PaymentDifference::kind)
                 .contains(Kind.MONEY_MISSING);
     }
@@ -98,20 +84,26 @@ class PaymentDifferenceTest {
     @CsvSource({"EUR, false, CURRENCY_DIFFERS", "KRW, true, MONEY_MISSING"})
     void the_same_number_in_another_currency_or_as_a_test_is_not_the_same_money(
             String currency, boolean test, Kind kind) {
-        var entry = new LedgerEntry(ORDER, Money.CAPTURED, 100, 0, new PaymentMode(currency, test));
+        var entry = entry(Money.CAPTURED, new PaymentMode(currency, test));
 
-        assertThat(
-                        PaymentDifference.between(
-                                ORDER, payment(PaymentStatus.CAPTURED, 0, AT), entry, WON))
+        assertThat(difference(payment(PaymentStatus.CAPTURED, 0, AT), entry))
                 .map(PaymentDifference::kind)
                 .contains(kind);
     }
 
     @Test
     void test_payments_in_the_ledger_of_a_live_shop_are_left_out() {
-        var entry = new LedgerEntry(ORDER, Money.CAPTURED, 100, 0, new PaymentMode("KRW", true));
+        var entry = entry(Money.CAPTURED, new PaymentMode("KRW", true));
 
-        assertThat(PaymentDifference.between(ORDER, null, entry, WON)).isEmpty();
+        assertThat(difference(null, entry)).isEmpty();
+    }
+
+    private static Optional<PaymentDifference> difference(Payment ours, LedgerEntry theirs) {
+        return PaymentDifference.between(ORDER, ours, theirs, WON);
+    }
+
+    private static LedgerEntry entry(Money money, PaymentMode mode) {
+        return new LedgerEntry(ORDER, money, 100, 0, mode);
     }
 
     private static Payment payment(

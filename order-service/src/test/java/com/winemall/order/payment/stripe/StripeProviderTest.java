@@ -48,7 +48,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,18 +74,13 @@ class StripeProviderTest {
     private static final Duration PATIENT = Duration.ofSeconds(10);
     private static final String SECRET = "whsec_test";
 
-    private final ScriptedServer stripe = new ScriptedServer();
+    @AutoClose private final ScriptedServer stripe = new ScriptedServer();
     private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
     private final PaymentProvider provider = provider("pk_live_1", PATIENT);
 
     @BeforeEach
     void create_the_payment() {
         stripe.answer(CREATE, 200, intent("requires_payment_method", ""));
-    }
-
-    @AfterEach
-    void close() {
-        stripe.close();
     }
 
     @Test
