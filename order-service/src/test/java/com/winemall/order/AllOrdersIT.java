@@ -1,45 +1,39 @@
 package com.winemall.order;
 
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Concurrently.inBackground;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.CustomerId;
-import com.winemall.test.TestTokens;
+import com.winemall.contracts.ProductId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The list of all orders that staff read.
 @OrderServiceTest
 class AllOrdersIT {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
-    private final RestTestClient http;
-    private final String wine = UUID.randomUUID().toString();
-    private final CustomerId kim = new CustomerId(UUID.randomUUID());
-    private final CustomerId lee = new CustomerId(UUID.randomUUID());
-    private final String staff = TestTokens.staff(new CustomerId(UUID.randomUUID()), "SUPPORT");
+    private final ProductId wine = new ProductId(UUID.randomUUID());
+    private final Client kim;
+    private final Client lee;
+    private final Client staff;
 
     AllOrdersIT(JdbcClient jdbc, TransactionOperations transaction, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+        this.kim = Client.customer(port);
+        this.lee = Client.customer(port);
+        this.staff = Client.staff(port, "SUPPORT");
     }
 
     @Test
@@ -50,45 +44,33 @@ class AllOrdersIT {
         var page = list("&q=" + wine);
 
         assertThat(ids(page)).containsExactly(first, second);
-        assertThat(page.at("/content/1/customerId").asString()).isEqualTo(lee.toString());
-        assertThat(page.at("/page/totalElements").asInt()).isEqualTo(2);
-        assertThat(ids(list("&status=PENDING&q=" + lee))).containsExactly(second);
+        assertThat(page.text("/content/1/customerId")).isEqualTo(lee.id().toString());
+        assertThat(page.number("/page/totalElements")).isEqualTo(2);
+        assertThat(ids(list("&status=PENDING&q=" + lee.id()))).containsExactly(second);
         assertThat(ids(list("&q=" + first.toUpperCase(Locale.ROOT)))).containsExactly(first);
-        assertThat(ids(list("&q=" + first.substring(28, 32) + " " + first.substring(32))))
+        assertThat(ids(list("&q=" + first.substring(28, 32) + "%20" + first.substring(32))))
                 .containsExactly(first);
         assertThat(ids(list("&status=SHIPPING&q=" + wine))).isEmpty();
     }
 
     @Test
     void customers_cannot_see_the_orders_of_others() {
-        http.get()
-                .uri("/api/orders?scope=all")
-                .header("Authorization", "Bearer " + TestTokens.customer(kim))
-                .exchange()
-                .expectStatus()
-                .isForbidden();
+        kim.get("/api/orders?scope=all").expect(403);
     }
 
     @Test
     void a_reader_gets_each_order_once_while_new_ones_are_placed() {
         List<String> seen = new ArrayList<>();
-        List<String> placed;
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var orders =
-                    IntStream.range(0, 120)
-                            .mapToObj(i ->
-                                    CompletableFuture.supplyAsync(
-                                            () -> place(i % 2 == 0 ? kim : lee), threads))
-                            .toList();
-            var all = CompletableFuture.allOf(orders.toArray(CompletableFuture[]::new));
-            while (!all.isDone()) {
-                readOn(seen);
-            }
-            placed = orders.stream().map(CompletableFuture::join).toList();
+        var placing = inBackground(() -> atOnce(120, i -> place(i % 2 == 0 ? kim : lee)));
+
+        while (!placing.isDone()) {
+            readOn(seen);
         }
         while (readOn(seen)) {}
 
-        assertThat(seen).doesNotHaveDuplicates().containsExactlyInAnyOrderElementsOf(placed);
+        assertThat(seen)
+                .doesNotHaveDuplicates()
+                .containsExactlyInAnyOrderElementsOf(placing.join());
     }
 
     @Test
@@ -109,12 +91,9 @@ class AllOrdersIT {
 
     @Test
     void a_list_cannot_continue_after_an_unknown_order() {
-        get("&after=" + UUID.randomUUID(), MediaType.APPLICATION_JSON)
-                .expectStatus()
-                .isBadRequest()
-                .expectBody()
-                .jsonPath("$.errors[0].field")
-                .isEqualTo("after");
+        var answer = get("&after=" + UUID.randomUUID(), "application/json");
+
+        assertThat(answer.expect(400).invalidField()).isEqualTo("after");
     }
 
     @Test
@@ -123,28 +102,21 @@ class AllOrdersIT {
         var second = place(kim);
         place(kim);
 
-        var rest =
-                http.get()
-                        .uri("/api/orders?size=1&after=" + second)
-                        .header("Authorization", "Bearer " + TestTokens.customer(kim))
-                        .exchange();
+        var rest = kim.get("/api/orders?size=1&after=" + second);
 
-        assertThat(ids(body(rest))).containsExactly(first);
+        assertThat(ids(rest)).containsExactly(first);
     }
 
     @Test
     void a_file_has_all_orders_that_match() {
         var orders = IntStream.range(0, 30).mapToObj(_ -> place(kim)).toList();
 
-        var answer = get("&q=" + wine, MediaType.parseMediaType("text/csv"));
+        var answer = get("&q=" + wine, "text/csv").expect(200);
 
-        answer.expectStatus()
-                .isOk()
-                .expectHeader()
-                .contentTypeCompatibleWith("text/csv")
-                .expectHeader()
-                .valueMatches("Content-Disposition", "attachment; filename=\"orders.csv\"");
-        var lines = answer.returnResult(String.class).getResponseBody().lines().toList();
+        assertThat(answer.header("Content-Type")).startsWith("text/csv");
+        assertThat(answer.header("Content-Disposition"))
+                .isEqualTo("attachment; filename=\"orders.csv\"");
+        var lines = answer.content().lines().toList();
         assertThat(lines).hasSize(31);
         assertThat(lines.getFirst()).contains("id,placedAt,status");
         for (int i = 0; i < orders.size(); i++) {
@@ -177,7 +149,7 @@ class AllOrdersIT {
             }
         } finally {
             jdbc.sql("delete from customer_order where customer_id = :kim")
-                    .param("kim", kim.value())
+                    .param("kim", kim.id().value())
                     .update();
         }
     }
@@ -192,15 +164,8 @@ class AllOrdersIT {
         return !next.isEmpty();
     }
 
-    private String place(CustomerId customer) {
-        var answer =
-                http.post()
-                        .uri("/api/orders")
-                        .header("Authorization", "Bearer " + TestTokens.customer(customer))
-                        .contentType(MediaType.APPLICATION_JSON)
-                        .body("{\"lines\":[{\"productId\":\"%s\",\"quantity\":2}]}".formatted(wine))
-                        .exchange();
-        return body(answer).get("id").asString();
+    private String place(Client customer) {
+        return customer.order(wine, 2).text("id");
     }
 
     /// Stores ended orders without their sagas.
@@ -218,30 +183,22 @@ class AllOrdersIT {
                         from generate_series(1, :number)
                         """)
                 .param("id", id)
-                .param("customer", kim.value())
+                .param("customer", kim.id().value())
                 .param("status", status)
-                .param("wine", wine)
+                .param("wine", wine.toString())
                 .param("number", number)
                 .update();
     }
 
-    private JsonNode list(String query) {
-        return body(get(query, MediaType.APPLICATION_JSON).expectStatus().isOk());
+    private Answer list(String query) {
+        return get(query, "application/json").expect(200);
     }
 
-    private RestTestClient.ResponseSpec get(String query, MediaType accept) {
-        return http.get()
-                .uri("/api/orders?scope=all" + query)
-                .accept(accept)
-                .header("Authorization", "Bearer " + staff)
-                .exchange();
+    private Answer get(String query, String accept) {
+        return staff.with("Accept", accept).get("/api/orders?scope=all" + query);
     }
 
-    private static List<String> ids(JsonNode page) {
-        return page.get("content").valueStream().map(it -> it.get("id").asString()).toList();
-    }
-
-    private static JsonNode body(RestTestClient.ResponseSpec answer) {
-        return JSON.readTree(answer.returnResult(String.class).getResponseBody());
+    private static List<String> ids(Answer page) {
+        return page.at("content").valueStream().map(it -> it.get("id").asString()).toList();
     }
 }

@@ -114,6 +114,16 @@ class FulfilmentRulesTest {
     }
 
     @Test
+    void an_order_that_was_paid_as_a_test_is_not_sent_or_made_ready() {
+        var it = anOrder();
+        it.mode = new PaymentMode("KRW", true);
+        it.paid();
+
+        assertThat(List.of(ship(it, PARCEL), ready(it)))
+                .containsOnly(new Outcome.OnHold(FulfilmentHold.TEST_PAYMENT));
+    }
+
+    @Test
     void until_its_payment_begins_an_order_can_be_sent_or_collected_at_what_that_costs() {
         var it = anOrder().accepted();
 

@@ -1,93 +1,76 @@
 package com.winemall.order.event;
 
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Shop.WINDOW;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
 import com.winemall.contracts.order.QueueEvent.WishNotGranted;
-import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
-import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.Shopper.Answer;
+import com.winemall.order.Shop;
 import com.winemall.order.member.Members.Member;
-import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.http.HttpMethod;
-import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
-import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
 @OrderServiceTest
 class AllocationIT {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final long PRICE = 29_000;
 
-    private final RestClient http;
     private final KnownMembers members;
     private final JdbcClient jdbc;
-    private final Warehouse warehouse = new Warehouse();
-    private final TestTopic<QueueEvent> notices = TestTopic.open(Topics.ORDER_QUEUES);
-    private final TestTopic<OrderEvent> orders = TestTopic.open(Topics.ORDER_EVENTS);
-    private final TestTopic<OrderOutcome> outcomes = TestTopic.open(Topics.ORDER_OUTCOMES);
-    private final ProductId wine = new ProductId(UUID.randomUUID());
-    private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
+    @AutoClose private final Shop shop;
+    @AutoClose private final Merchant merchant;
+    @AutoClose private final TestTopic<QueueEvent> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    private final Warehouse warehouse;
+    private final Client admin;
     private final Member kim;
     private final Member lee;
     private final Member park;
 
-    private String id = "";
+    /// The one that was planned last.
+    private EventId id;
 
     AllocationIT(@LocalServerPort int port, KnownMembers members, JdbcClient jdbc) {
         this.members = members;
         this.jdbc = jdbc;
-        http =
-                RestClient.builder()
-                        .baseUrl("http://127.0.0.1:" + port)
-                        .defaultStatusHandler(_ -> true, (_, _) -> {})
-                        .build();
-        warehouse.has(wine, 100);
+        shop = new Shop(port);
+        admin = shop.admin;
+        merchant = new Merchant(admin, jdbc);
+        warehouse = merchant.warehouse;
+        warehouse.has(merchant.wine, 100);
         kim = members.add("Kim", true);
         lee = members.add("Lee", true);
         park = members.add("Park", true);
@@ -95,12 +78,7 @@ class AllocationIT {
 
     @AfterEach
     void the_audit_holds() {
-        try (warehouse;
-                notices;
-                orders;
-                outcomes) {
-            assertThat(brokenRules()).isEmpty();
-        }
+        assertThat(brokenRules()).isEmpty();
     }
 
     @Test
@@ -112,7 +90,7 @@ class AllocationIT {
         var first = take(kim, 2, "first");
         var repeated = take(kim, 2, "first");
         var whileUnpaid = take(kim, 1, "second");
-        pay(first, kim, 2);
+        pay(first.orderId(), kim, 2);
         var tooMany = take(kim, 2, "third");
         var rest = take(kim, 1, "fourth");
 
@@ -122,24 +100,22 @@ class AllocationIT {
                         it ->
                                 assertThat(tuple(it.quantity(), it.price()))
                                         .isEqualTo(tuple(3, PRICE)));
-        assertThat(first.status()).isEqualTo(201);
-        assertThat(repeated).isEqualTo(first);
-        assertThat(take(kim, 1, "first").text("code")).isEqualTo("IDEMPOTENCY_KEY_REUSED");
-        assertThat(whileUnpaid.text("code")).isEqualTo("ALREADY_ENTERED");
-        assertThat(tooMany.body().at("/errors/0/message").asString())
-                .isEqualTo("must be at most 1");
-        assertThat(rest.status()).isEqualTo(201);
-        assertThat(take(park, 1, "stranger").text("code")).isEqualTo("INELIGIBLE");
-        assertThat(placed(kim).eventId()).hasToString(id);
+        first.expect(201);
+        assertThat(repeated.expect(201).body()).isEqualTo(first.body());
+        assertThat(take(kim, 1, "first").code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
+        assertThat(whileUnpaid.code()).isEqualTo("ALREADY_ENTERED");
+        assertThat(tooMany.text("/errors/0/message")).isEqualTo("must be at most 1");
+        rest.expect(201);
+        assertThat(take(park, 1, "stranger").code()).isEqualTo("INELIGIBLE");
+        assertThat(placed(kim).eventId()).isEqualTo(id);
         assertThat(own(kim).path("taken").asInt()).isEqualTo(3);
         assertThat(own(kim).path("orders").findValuesAsString("paid"))
                 .containsExactly("true", "false");
-        assertThat(get("/api/allocations/me", token(park)).body()).isEmpty();
-        assertThat(get(event("/entries/me"), token(kim)).text("orderId"))
+        assertThat(as(park).get("/api/allocations/me").body()).isEmpty();
+        assertThat(as(kim).get(event("/entries/me")).text("orderId"))
                 .isEqualTo(rest.text("orderId"));
-        assertThat(get(event(""), admin).body().path("remaining").asInt()).isEqualTo(2);
-        assertThat(get("/api/events?size=100", admin).body().findValuesAsString("id"))
-                .doesNotContain(id);
+        assertThat(merchant.view(id).number("remaining")).isEqualTo(2);
+        assertThat(admin.get("/api/events?size=100").values("id")).doesNotContain(id.toString());
     }
 
     @Test
@@ -150,32 +126,23 @@ class AllocationIT {
 
         transaction.executeWithoutResult(_ -> {
             jdbc.sql("select id from allocation where id = ? for no key update")
-                    .param(eventId().value())
+                    .param(id.value())
                     .query()
                     .singleRow();
-            assertThat(take(park, 1, "first").text("code")).isEqualTo("INELIGIBLE");
-            assertThat(wish(park, 1).text("code")).isEqualTo("INELIGIBLE");
+            assertThat(take(park, 1, "first").code()).isEqualTo("INELIGIBLE");
+            assertThat(wish(park, 1).code()).isEqualTo("INELIGIBLE");
         });
     }
 
     @Test
-    void twenty_clicks_at_once_make_one_order() throws Exception {
+    void twenty_clicks_at_once_make_one_order() {
         plan(3, "");
         list(kim, 3);
-        var token = token(kim);
+        var client = as(kim);
 
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Callable<Integer> click =
-                    () ->
-                            send(HttpMethod.POST, event("/entries"), "{\"quantity\":3}", token)
-                                    .status();
-            var answers = threads.invokeAll(Collections.nCopies(20, click));
+        var answers = atOnce(20, _ -> client.post(event("/entries"), "{\"quantity\":3}").status());
 
-            assertThat(answers)
-                    .extracting(Future::resultNow)
-                    .containsOnly(201, 409)
-                    .containsOnlyOnce(201);
-        }
+        assertThat(answers).containsOnly(201, 409).containsOnlyOnce(201);
     }
 
     @Test
@@ -183,23 +150,23 @@ class AllocationIT {
         plan(2, "");
         list(kim, 2);
 
-        lapse(orderOf(take(kim, 2, "first")), kim);
+        lapse(take(kim, 2, "first").expect(201).orderId(), kim);
 
-        assertThat(take(kim, 2, "second").status()).isEqualTo(201);
+        take(kim, 2, "second").expect(201);
     }
 
     @Test
     void a_customer_who_was_taken_off_the_list_cannot_take_again() {
         plan(5, "");
         list(kim, 3);
-        var order = orderOf(take(kim, 2, "first"));
+        var order = take(kim, 2, "first").expect(201).orderId();
 
         list(lee, 1);
         lapse(order, kim);
 
-        assertThat(take(kim, 2, "second").text("code")).isEqualTo("INELIGIBLE");
+        assertThat(take(kim, 2, "second").code()).isEqualTo("INELIGIBLE");
         assertThat(shares("quantity")).containsExactly("1", "0");
-        assertThat(get(event(""), admin).text("remaining")).isEqualTo("5");
+        assertThat(merchant.view(id).text("remaining")).isEqualTo("5");
     }
 
     @Test
@@ -216,35 +183,30 @@ class AllocationIT {
                                 kim.email().toUpperCase(Locale.ROOT),
                                 lee.email());
 
-        var wrong = csv(HttpMethod.PUT, "", file);
-        var preview = csv(HttpMethod.POST, "/preview", file);
+        var wrong = csv("PUT", "", file);
+        var preview = csv("POST", "/preview", file);
         var tooMany = list(kim, 3, lee, 3);
         var lessThanTaken = list(lee, 1, kim, 1);
 
-        assertThat(wrong.status()).isEqualTo(400);
-        assertThat(wrong.body().findValuesAsString("row")).containsExactly("3", "4", "5", "6");
-        assertThat(preview.body().findValuesAsString("fault"))
+        wrong.expect(400);
+        assertThat(wrong.values("row")).containsExactly("3", "4", "5", "6");
+        assertThat(preview.values("fault"))
                 .containsExactly("NO_MEMBER", "NOT_CONFIRMED", "REPEATED", "NO_QUANTITY");
-        assertThat(tooMany.text("code")).isEqualTo("OVER_ALLOCATED");
-        assertThat(lessThanTaken.body().at("/errors/0/row").asInt()).isEqualTo(2);
-        assertThat(send(HttpMethod.PUT, event("/allocations"), "[null,{}]", admin).status())
-                .isEqualTo(400);
-        assertThat(send(HttpMethod.PUT, event("/allocations"), "[]", token(kim)).status())
-                .isEqualTo(403);
+        assertThat(tooMany.code()).isEqualTo("OVER_ALLOCATED");
+        assertThat(lessThanTaken.number("/errors/0/row")).isEqualTo(2);
+        admin.put(event("/allocations"), "[null,{}]").expect(400);
+        as(kim).put(event("/allocations"), "[]").expect(403);
         assertThat(shares("quantity")).containsExactly("3");
     }
 
     @Test
     void only_customers_whose_row_changes_are_told_again() {
         plan(6, "");
-        csv(
-                HttpMethod.PUT,
-                "",
-                "%s\t1\n%s\t2\n%s\t3".formatted(kim.email(), lee.email(), park.email()));
+        csv("PUT", "", "%s\t1\n%s\t2\n%s\t3".formatted(kim.email(), lee.email(), park.email()));
 
         list(kim, 1, lee, 4);
 
-        assertThat(notices.await(5, it -> it.eventId().toString().equals(id)))
+        assertThat(notices.await(5, it -> it.eventId().equals(id)))
                 .extracting(
                         QueueEvent::customerId,
                         it ->
@@ -268,19 +230,19 @@ class AllocationIT {
         var planned = plan(101, start, start.plusSeconds(60), "");
         list(kim, 3);
 
-        var withoutBottles = post("/open");
-        await().atMost(TIMEOUT).until(() -> change("{\"quantity\":100}").status() == 200);
+        var withoutBottles = merchant.command(id, "open");
+        await().until(() -> merchant.change(id, "{\"quantity\":100}").status() == 200);
 
         assertThat(planned.text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
-        assertThat(withoutBottles.text("code")).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(withoutBottles.code()).isEqualTo("NOT_ENOUGH_STOCK");
         awaitStatus("OPEN");
         assertThat(log()).containsExactly("LISTED", "ALLOTTED", "OPENED");
 
         plan(3, start, start.plusSeconds(60), "");
         list(lee, 3);
-        assertThat(take(lee, 1, "early").text("code")).isEqualTo("EVENT_NOT_OPEN");
-        assertThat(get("/api/allocations/me", token(lee)).body()).isEmpty();
-        assertThat(post("/open").text("status")).isEqualTo("OPEN");
+        assertThat(take(lee, 1, "early").code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(as(lee).get("/api/allocations/me").body()).isEmpty();
+        assertThat(merchant.command(id, "open").text("status")).isEqualTo("OPEN");
         notices.await(it -> it.customerId().equals(lee.id()));
     }
 
@@ -288,43 +250,38 @@ class AllocationIT {
     void an_open_allocation_gets_more_bottles_and_more_time_but_not_less() {
         plan(5, "");
 
-        assertThat(change("{\"quantity\":101}").text("code")).isEqualTo("NOT_ENOUGH_STOCK");
-        assertThat(change("{\"quantity\":8}").text("quantity")).isEqualTo("8");
-        assertThat(change("{\"quantity\":7}").text("code")).isEqualTo("WRONG_STATUS");
-        assertThat(change("{\"price\":1}").text("code")).isEqualTo("WRONG_STATUS");
-        assertThat(change("{\"waitingLine\":true}").status()).isEqualTo(400);
-        assertThat(change("{\"endsAt\":\"%s\"}".formatted(Instant.now().plusSeconds(60))).status())
-                .isEqualTo(409);
-        assertThat(
-                        change(
-                                        "{\"endsAt\":\"%s\"}"
-                                                .formatted(Instant.now().plus(Duration.ofDays(9))))
-                                .status())
-                .isEqualTo(200);
-        assertThat(list(kim, 8).status()).isEqualTo(200);
+        assertThat(merchant.change(id, "{\"quantity\":101}").code()).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(merchant.change(id, "{\"quantity\":8}").text("quantity")).isEqualTo("8");
+        assertThat(merchant.change(id, "{\"quantity\":7}").code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.change(id, "{\"price\":1}").code()).isEqualTo("WRONG_STATUS");
+        merchant.change(id, "{\"waitingLine\":true}").expect(400);
+        merchant.endAt(id, Instant.now().plusSeconds(60)).expect(409);
+        merchant.endAt(id, Instant.now().plus(Duration.ofDays(9))).expect(200);
+        list(kim, 8).expect(200);
     }
 
     @Test
     void the_undecided_are_reminded_and_the_end_comes_by_itself() {
-        var now = Instant.now();
-        plan(3, now, now.plusSeconds(8), "");
+        plan(3, "");
         list(kim, 1, lee, 1, park, 1);
-        var order = orderOf(take(kim, 1, "first"));
-        assertThat(send(HttpMethod.DELETE, event("/entries/me"), null, token(lee)).status())
-                .isEqualTo(204);
+        var order = take(kim, 1, "first").expect(201).orderId();
+        as(lee).delete(event("/entries/me")).expect(204);
 
+        timePasses("6 days");
+        notices.await(AllocationEnding.class::isInstance);
+        timePasses("1 day");
         awaitStatus("GRANTING");
         var late = take(park, 1, "late");
-        assertThat(warehouse.isReturned(eventId())).as("while an order is not paid").isFalse();
+        assertThat(warehouse.isReturned(id)).as("while an order is not paid").isFalse();
         lapse(order, kim);
 
-        assertThat(late.text("code")).isEqualTo("EVENT_CLOSED");
+        assertThat(late.code()).isEqualTo("EVENT_CLOSED");
         assertThat(notices.messages())
                 .filteredOn(AllocationEnding.class::isInstance)
                 .extracting(QueueEvent::customerId)
                 .containsExactly(park.id());
         awaitStatus("CLOSED");
-        assertThat(warehouse.isReturned(eventId())).isTrue();
+        assertThat(warehouse.isReturned(id)).isTrue();
     }
 
     @Test
@@ -334,15 +291,15 @@ class AllocationIT {
         list(kim, 1, lee, 0, park, 0, last, 0);
         Stream.of(last, park, lee).forEach(it -> assertThat(wish(it, 2).status()).isEqualTo(200));
 
-        post("/close");
+        merchant.command(id, "close");
         var first = placed(lee);
-        var withdrawn = send(HttpMethod.DELETE, event("/wishes/me"), null, token(lee));
+        var withdrawn = as(lee).delete(event("/wishes/me"));
         lapse(first.orderId(), lee);
         pay(placed(park).orderId(), park, 1);
 
         assertThat(first.paymentWindow()).isEqualTo(Duration.ofDays(2));
-        assertThat(withdrawn.text("code")).isEqualTo("WISH_GRANTED");
-        assertThat(get(event("/wishes/me"), token(park)).text("granted")).isEqualTo("1");
+        assertThat(withdrawn.code()).isEqualTo("WISH_GRANTED");
+        assertThat(as(park).get(event("/wishes/me")).text("granted")).isEqualTo("1");
         awaitStatus("CLOSED");
         assertThat(notices.await(WishNotGranted.class::isInstance).customerId())
                 .isEqualTo(last.id());
@@ -353,77 +310,56 @@ class AllocationIT {
     void staff_give_the_rest_by_hand_and_then_put_it_on_sale() {
         plan(4, ",\"leftover\":{\"to\":\"STAFF\"}");
         list(kim, 3);
-        assertThat(give(lee, 2).text("code"))
-                .as("the share is not free yet")
-                .isEqualTo("OVER_ALLOCATED");
-        post("/close");
+        assertThat(give(lee, 2).code()).as("the share is not free yet").isEqualTo("OVER_ALLOCATED");
+        merchant.command(id, "close");
         awaitStatus("KEPT");
 
-        pay(orderOf(give(lee, 2)), lee, 2);
+        pay(give(lee, 2).expect(201).orderId(), lee, 2);
         awaitStatus("KEPT");
-        var file =
-                http.get()
-                        .uri(event("/allocations"))
-                        .header("Accept", "text/csv")
-                        .headers(it -> it.setBearerAuth(admin))
-                        .retrieve()
-                        .body(String.class);
-        assertThat(warehouse.isReturned(eventId())).isFalse();
-        send(HttpMethod.PUT, "/api/allocations/" + id + "/leftover", "{\"to\":\"SALE\"}", admin);
+        var file = admin.with("Accept", "text/csv").get(event("/allocations")).content();
+        assertThat(warehouse.isReturned(id)).isFalse();
+        admin.put("/api/allocations/" + id + "/leftover", "{\"to\":\"SALE\"}");
 
         assertThat(file).contains("\"%s\",\"Lee\",0,0,\"false\",0,0,2,2".formatted(lee.email()));
         awaitStatus("CLOSED");
-        assertThat(give(lee, 1).text("code")).isEqualTo("WRONG_STATUS");
+        assertThat(give(lee, 1).code()).isEqualTo("WRONG_STATUS");
     }
 
     @Test
     void the_rest_goes_to_the_release_that_the_merchant_chose() {
         var start = Instant.now().plus(Duration.ofDays(9));
         var release =
-                send(
-                                HttpMethod.POST,
-                                "/api/events",
-                                body(10, start, start.plusSeconds(60), ""),
-                                admin)
-                        .text("id");
-        var unknown =
-                plan(
-                        4,
-                        ",\"leftover\":{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}"
-                                .formatted(UUID.randomUUID()));
-        plan(4, ",\"leftover\":{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release));
+                merchant.created(
+                        EventPlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
+        var unknown = plan(4, restFor(UUID.randomUUID()));
+        plan(4, restFor(release));
         warehouse.passesOn(4, 14);
 
-        post("/close");
+        merchant.command(id, "close");
 
-        assertThat(unknown.body().at("/errors/0/field").asString()).isEqualTo("leftover.releaseId");
+        assertThat(unknown.invalidField()).isEqualTo("leftover.releaseId");
         awaitStatus("CLOSED");
-        assertThat(warehouse.heirOf(eventId())).hasToString(release);
-        assertThat(get("/api/events/" + release, admin).text("quantity")).isEqualTo("14");
+        assertThat(warehouse.heirOf(id)).isEqualTo(release);
+        assertThat(merchant.view(release).text("quantity")).isEqualTo("14");
     }
 
     @Test
     void a_list_is_suggested_from_what_customers_have_paid() {
         plan(4, "");
         list(kim, 1, lee, 3);
-        pay(take(kim, 1, "first"), kim, 1);
-        pay(take(lee, 3, "first"), lee, 3);
+        pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
+        pay(take(lee, 3, "first").expect(201).orderId(), lee, 3);
         plan(100, "");
 
-        var suggested = get(event("/allocations/suggestion?perCustomer=999"), admin);
+        var suggested = admin.get(event("/allocations/suggestion?perCustomer=999"));
 
+        var emails = List.of(kim.email(), lee.email());
         assertThat(suggested.text("rule")).startsWith("100 units in proportion");
-        assertThat(
-                        suggested
-                                .body()
-                                .path("rows")
-                                .valueStream()
-                                .filter(row ->
-                                        List.of(kim.email(), lee.email())
-                                                .contains(row.path("email").asString())))
+        assertThat(suggested.at("rows"))
+                .filteredOn(row -> emails.contains(row.path("email").asString()))
                 .extracting(row -> row.path("name").asString(), row -> row.path("spent").asLong())
                 .containsExactly(tuple("Lee", 3 * PRICE), tuple("Kim", PRICE));
-        assertThat(get(event("/allocations/suggestion?months=0"), admin).status()).isEqualTo(400);
+        admin.get(event("/allocations/suggestion?months=0")).expect(400);
     }
 
     @Test
@@ -448,15 +384,14 @@ class AllocationIT {
         plan(5, "");
         list(kim, 3);
 
-        assertThat(delete(id).status()).isEqualTo(204);
+        merchant.delete(id).expect(204);
 
         notices.await(it -> it instanceof AllocationWithdrawn && it.customerId().equals(kim.id()));
-        await().atMost(TIMEOUT).until(() -> warehouse.isReturned(eventId()));
-        assertThat(get("/api/allocations/me", token(kim)).body()).isEmpty();
-        assertThat(take(kim, 1, "late").text("code")).isEqualTo("EVENT_NOT_FOUND");
-        assertThat(get("/api/allocations", admin).body().findValuesAsString("id"))
-                .doesNotContain(id);
-        assertThat(delete(id).text("code")).isEqualTo("EVENT_NOT_FOUND");
+        await().until(() -> warehouse.isReturned(id));
+        assertThat(as(kim).get("/api/allocations/me").body()).isEmpty();
+        assertThat(take(kim, 1, "late").code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(admin.get("/api/allocations").values("id")).doesNotContain(id.toString());
+        assertThat(merchant.delete(id).code()).isEqualTo("EVENT_NOT_FOUND");
     }
 
     @Test
@@ -466,16 +401,16 @@ class AllocationIT {
             plan(5, "");
             list(customer, 3);
             var later = CompletableFuture.delayedExecutor(5L * round, TimeUnit.MILLISECONDS);
-            var deletion = CompletableFuture.supplyAsync(() -> delete(id), later);
+            var deletion = CompletableFuture.supplyAsync(() -> merchant.delete(id), later);
 
             var taken = take(customer, 1, "race");
 
             if (deletion.join().status() == 204) {
                 assertThat(taken.status()).isIn(403, 404);
-                assertThat(get("/api/orders", token(customer)).body().path("content")).isEmpty();
+                assertThat(as(customer).get("/api/orders").at("/content")).isEmpty();
             } else {
-                assertThat(deletion.join().text("code")).isEqualTo("EVENT_HAS_CUSTOMERS");
-                assertThat(taken.status()).isEqualTo(201);
+                assertThat(deletion.join().code()).isEqualTo("EVENT_HAS_CUSTOMERS");
+                taken.expect(201);
                 assertThat(status()).isEqualTo("OPEN");
             }
         }
@@ -483,26 +418,16 @@ class AllocationIT {
 
     @Test
     void a_release_that_is_to_get_the_rest_is_deleted_only_after_the_allocation() {
-        var release =
-                send(HttpMethod.POST, "/api/events", new EventPlanJson().or(wine).json(), admin)
-                        .text("id");
-        plan(5, ",\"leftover\":{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release));
+        var release = merchant.created(EventPlanJson.plan());
+        plan(5, restFor(release));
 
-        assertThat(delete(release).text("code")).isEqualTo("EVENT_IS_HEIR");
-        assertThat(delete(id).status()).isEqualTo(204);
-        assertThat(delete(release).status()).isEqualTo(204);
-    }
-
-    private Answer delete(String event) {
-        return send(HttpMethod.DELETE, "/api/events/" + event, null, admin);
+        assertThat(merchant.delete(release).code()).isEqualTo("EVENT_IS_HEIR");
+        merchant.delete(id).expect(204);
+        merchant.delete(release).expect(204);
     }
 
     private List<String> brokenRules() {
-        return get("/audit/checks", admin)
-                .body()
-                .valueStream()
-                .filter(check -> !check.get("holds").asBoolean())
-                .map(JsonNode::toString)
+        return shop.brokenChecks().stream()
                 .filter(check -> check.contains("allocation") || check.contains("admission"))
                 .toList();
     }
@@ -512,26 +437,23 @@ class AllocationIT {
     }
 
     private Answer plan(int quantity, Instant start, Instant end, String more) {
-        var answer =
-                send(
-                        HttpMethod.POST,
-                        "/api/events",
-                        body(quantity, start, end, ",\"kind\":\"ALLOCATION\"" + more),
-                        admin);
-        id = answer.text("id");
+        var body =
+                """
+                {"kind":"ALLOCATION","name":"Spring","productId":"%s","quantity":%d,"price":%d,
+                 "startsAt":"%s","endsAt":"%s"%s}
+                """
+                        .formatted(merchant.wine, quantity, PRICE, start, end, more);
+        var answer = admin.post("/api/events", body);
         if (answer.status() == 201) {
-            await().atMost(TIMEOUT).until(() -> !status().equals("ALLOTTING"));
-            return get(event(""), admin);
+            id = new EventId(UUID.fromString(answer.text("id")));
+            await().until(() -> !status().equals("ALLOTTING"));
+            return merchant.view(id);
         }
         return answer;
     }
 
-    private String body(int quantity, Instant start, Instant end, String more) {
-        return """
-        {"name":"Spring","productId":"%s","quantity":%d,"price":%d,
-         "startsAt":"%s","endsAt":"%s"%s}
-        """
-                .formatted(wine, quantity, PRICE, start, end, more);
+    private static String restFor(Object release) {
+        return ",\"leftover\":{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release);
     }
 
     /// @param rows a member and a quantity, in turn
@@ -540,54 +462,36 @@ class AllocationIT {
                 IntStream.range(0, rows.length / 2)
                         .mapToObj(i -> share((Member) rows[2 * i], rows[2 * i + 1]))
                         .collect(Collectors.joining(",", "[", "]"));
-        return send(HttpMethod.PUT, event("/allocations"), body, admin);
+        return admin.put(event("/allocations"), body);
     }
 
     private static String share(Member member, Object quantity) {
         return "{\"email\":\"%s\",\"quantity\":%s}".formatted(member.email(), quantity);
     }
 
-    private Answer csv(HttpMethod method, String path, String file) {
-        return answer(
-                request(method, event("/allocations" + path), admin)
-                        .header("Content-Type", "text/csv")
-                        .body(file));
+    private Answer csv(String method, String path, String file) {
+        return admin.with("Content-Type", "text/csv")
+                .send(method, event("/allocations" + path), file.getBytes(UTF_8));
     }
 
     private Answer take(Member member, int quantity, String key) {
-        return answer(
-                request(HttpMethod.POST, event("/entries"), token(member))
-                        .header("Idempotency-Key", key)
-                        .contentType(MediaType.APPLICATION_JSON)
-                        .body(Map.of("quantity", quantity)));
+        return as(member).withKey(key).post(event("/entries"), "{\"quantity\":" + quantity + "}");
     }
 
     private Answer wish(Member member, int quantity) {
-        return send(
-                HttpMethod.PUT,
-                event("/wishes/me"),
-                "{\"quantity\":" + quantity + "}",
-                token(member));
+        return as(member).put(event("/wishes/me"), "{\"quantity\":" + quantity + "}");
     }
 
     private Answer give(Member member, int quantity) {
-        return send(HttpMethod.POST, event("/allocations/grants"), share(member, quantity), admin);
-    }
-
-    private Answer change(String body) {
-        return send(HttpMethod.PATCH, event(""), body, admin);
-    }
-
-    private Answer post(String action) {
-        return send(HttpMethod.POST, event(action), null, admin);
+        return admin.post(event("/allocations/grants"), share(member, quantity));
     }
 
     private JsonNode own(Member member) {
-        return get("/api/allocations/me", token(member)).body().path(0);
+        return as(member).get("/api/allocations/me").body().path(0);
     }
 
     private List<String> shares(String field) {
-        return get(event("/allocations"), admin)
+        return admin.get(event("/allocations"))
                 .body()
                 .valueStream()
                 .map(row -> row.path(field).asString())
@@ -595,107 +499,51 @@ class AllocationIT {
     }
 
     private List<String> log() {
-        return get(event("/allocations/log"), admin).body().findValuesAsString("action").reversed();
+        return admin.get(event("/allocations/log")).values("action").reversed();
     }
 
     private String status() {
-        return get("/api/allocations/" + id, admin).text("status");
+        return admin.get("/api/allocations/" + id).text("status");
     }
 
     private void awaitStatus(String wanted) {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(status()).isEqualTo(wanted));
+        await().untilAsserted(() -> assertThat(status()).isEqualTo(wanted));
     }
 
     private OrderPlaced placed(Member member) {
-        return (OrderPlaced)
-                orders.await(it ->
-                        it instanceof OrderPlaced order && order.customerId().equals(member.id()));
-    }
-
-    private void pay(Answer entry, Member member, int quantity) {
-        pay(orderOf(entry), member, quantity);
+        return shop.saga.await(OrderPlaced.class, it -> it.customerId().equals(member.id()));
     }
 
     private void pay(OrderId order, Member member, int quantity) {
-        long total = quantity * PRICE;
-        var lines = List.of(new PricedLine(wine, "Almaviva", PRICE, quantity));
-        var due = Instant.now().plusSeconds(300).truncatedTo(ChronoUnit.MICROS);
-        outcomes.send(
-                new OrderCompleted(
-                        order, 2, member.id(), lines, null, total, 0, total, false, due));
-        awaitOrder(order, member, "NOTPAYED");
-        var card = "{\"method\":\"CARD\",\"token\":\"tok_ok\"}";
-        var paid =
-                CompletableFuture.runAsync(() ->
-                        send(
-                                HttpMethod.POST,
-                                "/api/orders/" + order + "/payment",
-                                card,
-                                token(member)));
-        orders.await(
-                it -> it instanceof OrderEvent.PaymentAuthorized && it.orderId().equals(order));
-        outcomes.send(new OrderStockCommitted(order, 5, member.id()));
-        paid.join();
-        awaitOrder(order, member, "PREPARING");
+        shop.saga.accept(order, new PricedLine(merchant.wine, "Almaviva", PRICE, quantity), WINDOW);
+        as(member).awaitStatus(order, "NOTPAYED");
+        shop.pay(order, as(member));
     }
 
     private void lapse(OrderId order, Member member) {
-        outcomes.send(
-                new OrderCanceled(
-                        order,
-                        2,
-                        member.id(),
-                        CancelReason.PAYMENT_TIMEOUT,
-                        List.of(),
-                        null,
-                        null,
-                        Instant.now()));
-        awaitOrder(order, member, "TIMEOUT");
+        shop.saga.cancel(order, CancelReason.PAYMENT_TIMEOUT);
+        as(member).awaitStatus(order, "TIMEOUT");
     }
 
-    private void awaitOrder(OrderId order, Member member, String status) {
-        var token = token(member);
-        await().atMost(TIMEOUT)
-                .until(() -> get("/api/orders/" + order, token).text("status").equals(status));
+    /// Moves all times of the allocation back.
+    private void timePasses(String interval) {
+        jdbc.sql(
+                        """
+                        update allocation
+                        set starts_at = starts_at - :by::interval, opened_at = opened_at - :by::interval,
+                            ends_at = ends_at - :by::interval, due_at = due_at - :by::interval
+                        where id = :id
+                        """)
+                .param("by", interval)
+                .param("id", id.value())
+                .update();
     }
 
-    private static OrderId orderOf(Answer answer) {
-        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(201);
-        return new OrderId(UUID.fromString(answer.text("orderId")));
-    }
-
-    private EventId eventId() {
-        return new EventId(UUID.fromString(id));
+    private Client as(Member member) {
+        return shop.as(member.id());
     }
 
     private String event(String path) {
         return "/api/events/" + id + path;
-    }
-
-    private static String token(Member member) {
-        return TestTokens.customer(member.id());
-    }
-
-    private Answer get(String path, String token) {
-        return send(HttpMethod.GET, path, null, token);
-    }
-
-    private Answer send(HttpMethod method, String path, @Nullable String body, String token) {
-        var request = request(method, path, token);
-        return answer(
-                body == null
-                        ? request
-                        : request.contentType(MediaType.APPLICATION_JSON).body(body));
-    }
-
-    private RestClient.RequestBodySpec request(HttpMethod method, String path, String token) {
-        return http.method(method).uri(path).headers(it -> it.setBearerAuth(token));
-    }
-
-    private static Answer answer(RestClient.RequestBodySpec request) {
-        var response = request.retrieve().toEntity(String.class);
-        return new Answer(
-                response.getStatusCode().value(),
-                JsonMapper.shared().readTree(Objects.toString(response.getBody(), "{}")));
     }
 }

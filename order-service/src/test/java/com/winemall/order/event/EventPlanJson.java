@@ -1,6 +1,7 @@
 package com.winemall.order.event;
 
 import com.winemall.contracts.ProductId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +16,16 @@ final class EventPlanJson {
 
     private final ObjectNode body = JSON.createObjectNode();
 
-    EventPlanJson() {
+    private EventPlanJson() {
         body.put("name", "Noon");
         body.put("quantity", 10);
         body.put("price", 9_000);
         startsAt(Instant.now().plusSeconds(300));
         endsAt(Instant.now().plusSeconds(3_900));
+    }
+
+    static EventPlanJson plan() {
+        return new EventPlanJson();
     }
 
     EventPlanJson product(ProductId product) {
@@ -53,6 +58,12 @@ final class EventPlanJson {
         return this;
     }
 
+    /// From now on.
+    EventPlanJson openFor(Duration time) {
+        var now = Instant.now();
+        return startsAt(now).endsAt(now.plus(time));
+    }
+
     EventPlanJson perCustomer(int units) {
         body.put("perCustomer", units);
         return this;
@@ -77,6 +88,12 @@ final class EventPlanJson {
     EventPlanJson arrivalsPerSecond(int rate) {
         body.put("arrivalsPerSecond", rate);
         return this;
+    }
+
+    /// At the list price.
+    EventPlanJson allocation() {
+        body.put("kind", "ALLOCATION");
+        return price(null);
     }
 
     String json() {

@@ -1,7 +1,10 @@
 package com.winemall.order.event;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.EventId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -9,6 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
 
 /// Runs the program with which customers check the admission log of an event.
 final class LogVerifier {
@@ -17,13 +21,30 @@ final class LogVerifier {
     private static final long TIMEOUT_SECONDS = 60;
 
     private final Path directory;
+    private final String event;
+    private final Path keys;
 
-    LogVerifier(Path directory) {
+    /// Compiles the program once: started from its source, each run would take seconds.
+    ///
+    /// @param keys as the service publishes them
+    LogVerifier(Path directory, EventId event, String keys) throws IOException {
         this.directory = directory;
+        this.event = event.toString();
+        this.keys = Files.writeString(directory.resolve("keys.json"), keys);
+        var javac = ToolProvider.findFirst("javac").orElseThrow();
+        int status =
+                javac.run(
+                        System.out,
+                        System.err,
+                        "-proc:none",
+                        "-d",
+                        directory.toString(),
+                        PROGRAM.toString());
+        assertThat(status).as("exit status of javac").isZero();
     }
 
     /// A forged log with valid hashes.
-    static String linked(String event, List<String> lines) {
+    String linked(List<String> lines) throws NoSuchAlgorithmException {
         var log = new StringBuilder();
         var previous = event;
         for (var line : lines) {
@@ -33,44 +54,29 @@ final class LogVerifier {
         return log.toString();
     }
 
-    private static String sha256(String text) {
-        try {
-            var bytes = text.getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+    private static String sha256(String text) throws NoSuchAlgorithmException {
+        return HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
     }
 
     /// @return the output, errors included
-    String verify(String event, String log, String receipt, String keys) {
-        try {
-            var admissions = Files.writeString(directory.resolve("admissions.ndjson"), log);
-            var published = Files.writeString(directory.resolve("keys.json"), keys);
-            var process =
-                    new ProcessBuilder(
-                                    Path.of(System.getProperty("java.home"), "bin", "java")
-                                            .toString(),
-                                    "-XX:TieredStopAtLevel=1",
-                                    "-XX:+UseSerialGC",
-                                    PROGRAM.toString(),
-                                    event,
-                                    admissions.toString(),
-                                    receipt,
-                                    published.toString())
-                            .redirectErrorStream(true)
-                            .start();
-            var output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("the program does not end");
-            }
-            return output;
-        } catch (IOException e) {
-            throw new IllegalStateException("the program cannot be run", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("the program was not waited for", e);
-        }
+    String verify(String log, String receipt) throws IOException, InterruptedException {
+        var admissions = Files.writeString(directory.resolve("admissions.ndjson"), log);
+        var process =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "--class-path=" + directory,
+                                "VerifyAdmissions",
+                                event,
+                                admissions.toString(),
+                                receipt,
+                                keys.toString())
+                        .redirectErrorStream(true)
+                        .start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("has ended").isTrue();
+        return output;
     }
 }

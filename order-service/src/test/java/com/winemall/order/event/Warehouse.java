@@ -3,6 +3,7 @@ package com.winemall.order.event;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /// Simulates product-service for sale events: answers their commands at once.
 final class Warehouse implements AutoCloseable {
@@ -28,8 +30,11 @@ final class Warehouse implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(5);
 
+    /// Only written to, so all tests share it.
+    private static final TestTopic<OrderReply> REPLIES = TestTopic.open(Topics.ORDER_REPLIES);
+
     private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-    private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
+
     private final Map<ProductId, Integer> stock = new ConcurrentHashMap<>();
     private final List<ProductCommand> heard = new CopyOnWriteArrayList<>();
     private final Thread thread;
@@ -55,12 +60,7 @@ final class Warehouse implements AutoCloseable {
     }
 
     List<EarmarkStock> earmarks(EventId event) {
-        return heard.stream()
-                .filter(EarmarkStock.class::isInstance)
-                .map(EarmarkStock.class::cast)
-                .filter(command -> command.eventId().equals(event))
-                .distinct()
-                .toList();
+        return heard(EarmarkStock.class, event).distinct().toList();
     }
 
     /// Answers these commands once more.
@@ -75,13 +75,7 @@ final class Warehouse implements AutoCloseable {
     }
 
     EventId heirOf(EventId event) {
-        return heard.stream()
-                .filter(ReturnAllotment.class::isInstance)
-                .map(ReturnAllotment.class::cast)
-                .filter(command -> command.eventId().equals(event))
-                .map(ReturnAllotment::heir)
-                .findAny()
-                .orElseThrow();
+        return heard(ReturnAllotment.class, event).findAny().orElseThrow().heir();
     }
 
     /// Stops answering.
@@ -90,17 +84,18 @@ final class Warehouse implements AutoCloseable {
     }
 
     List<AllotStock> allotments(EventId event) {
-        return heard.stream()
-                .filter(AllotStock.class::isInstance)
-                .map(AllotStock.class::cast)
-                .filter(command -> command.eventId().equals(event))
-                .toList();
+        return heard(AllotStock.class, event).toList();
     }
 
     boolean isReturned(EventId event) {
+        return heard(ReturnAllotment.class, event).findAny().isPresent();
+    }
+
+    private <C extends AllotmentCommand> Stream<C> heard(Class<C> type, EventId event) {
         return heard.stream()
-                .anyMatch(command ->
-                        command instanceof ReturnAllotment it && it.eventId().equals(event));
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(command -> command.eventId().equals(event));
     }
 
     private void run() {
@@ -120,11 +115,11 @@ final class Warehouse implements AutoCloseable {
         switch (command) {
             case EarmarkStock it -> {
                 int units = Math.min(it.quantity(), stock.getOrDefault(it.productId(), 0));
-                replies.send(new StockEarmarked(it.commandId(), it.eventId(), units));
+                REPLIES.send(new StockEarmarked(it.commandId(), it.eventId(), units));
             }
-            case AllotStock it -> replies.send(allot(it));
+            case AllotStock it -> REPLIES.send(allot(it));
             case ReturnAllotment it ->
-                    replies.send(
+                    REPLIES.send(
                             new AllotmentReturned(
                                     it.commandId(),
                                     it.eventId(),
@@ -153,6 +148,5 @@ final class Warehouse implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         commands.close();
-        replies.close();
     }
 }

@@ -1,7 +1,6 @@
 package com.winemall.order.leaving;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
@@ -9,13 +8,12 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.Shopper;
+import com.winemall.order.Shop;
 import com.winemall.test.TestTopic;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -27,19 +25,12 @@ class CustomerLeftIT {
 
     private final JdbcClient jdbc;
     private final FormerCustomers customers;
-    private final Shopper shopper;
-    private final TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS);
+    @AutoClose private final Shop shop;
 
     CustomerLeftIT(JdbcClient jdbc, FormerCustomers customers, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.customers = customers;
-        this.shopper = new Shopper(port);
-    }
-
-    @AfterEach
-    void close() {
-        shopper.close();
-        members.close();
+        this.shop = new Shop(port);
     }
 
     @Test
@@ -47,21 +38,21 @@ class CustomerLeftIT {
         var unpaid = orderToAddress();
         var contract = orderToAddress();
         wasPaid(contract);
-        assertThat(shopper.get(contract).text("termsVersion")).isEqualTo("2026-12-20");
+        assertThat(shop.get(contract).text("termsVersion")).isEqualTo("2026-12-20");
 
-        members.send(new CustomerLeft(shopper.id, 3, Instant.now()));
+        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
+            members.send(new CustomerLeft(shop.customer.id(), 3, Instant.now()));
+        }
 
-        await().untilAsserted(() -> {
-            assertThat(shopper.get(unpaid).text("status")).isEqualTo("CANCELLED");
-            assertThat(shopper.get(contract).text("status")).isEqualTo("CANCELLED");
-        });
+        shop.customer.awaitStatus(unpaid, "CANCELLED");
+        shop.customer.awaitStatus(contract, "CANCELLED");
         customers.deletePersonalData();
-        assertThat(shopper.get(unpaid).body().has("fulfilment")).isFalse();
-        assertThat(shopper.get(contract).body().has("fulfilment")).isTrue();
+        assertThat(shop.get(unpaid).has("fulfilment")).isFalse();
+        assertThat(shop.get(contract).has("fulfilment")).isTrue();
         assertThat(
                         jdbc.sql(
                                         "select id from customer_order where customer_id = :id and delivery_note is not null")
-                                .param("id", shopper.id.value())
+                                .param("id", shop.customer.id().value())
                                 .query(UUID.class)
                                 .list())
                 .containsExactly(contract.value());
@@ -75,7 +66,7 @@ class CustomerLeftIT {
                 .param("id", contract.value())
                 .update();
         customers.deletePersonalData();
-        assertThat(shopper.get(contract).body().has("fulfilment")).isFalse();
+        assertThat(shop.get(contract).has("fulfilment")).isFalse();
         jdbc.sql("delete from payment where order_id = :id").param("id", contract.value()).update();
     }
 
@@ -84,34 +75,28 @@ class CustomerLeftIT {
             @Autowired TransactionOperations transaction) {
         var order = orderToAddress();
         jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
-                .param("id", shopper.id.value())
+                .param("id", shop.customer.id().value())
                 .update();
 
         var another = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, Instant.now());
         transaction.executeWithoutResult(_ -> customers.handle(List.of(another)));
 
-        var afterPoll = shopper.get(order).text("status");
+        var afterPoll = shop.get(order).text("status");
         customers.cancelOrders();
 
         assertThat(afterPoll).isEqualTo("NOTPAYED");
-        assertThat(shopper.get(order).text("status")).isEqualTo("CANCELLED");
+        assertThat(shop.get(order).text("status")).isEqualTo("CANCELLED");
     }
 
     private OrderId orderToAddress() {
-        var order =
-                shopper.post(
-                                "/api/orders",
-                                """
-                                {"lines":[{"productId":"%s","quantity":1}],"termsVersion":"2026-12-20",
-                                 "fulfilment":{"type":"DELIVERY","note":"Ring","address":{
-                                    "recipient":"Kim","phone":"010","postalCode":"04524",
-                                    "line1":"1 Sejong-daero","country":"KR"}}}
-                                """
-                                        .formatted(Shopper.WINE))
-                        .orderId();
-        shopper.accept(order, Shopper.PRICE, Duration.ofMinutes(5));
-        await().until(() -> shopper.get(order).text("status").equals("NOTPAYED"));
-        return order;
+        var checkout =
+                """
+                ,"termsVersion":"2026-12-20",
+                "fulfilment":{"type":"DELIVERY","note":"Ring","address":{
+                  "recipient":"Kim","phone":"010","postalCode":"04524",
+                  "line1":"1 Sejong-daero","country":"KR"}}
+                """;
+        return shop.accept(shop.order(checkout).orderId());
     }
 
     private void wasPaid(OrderId order) {

@@ -1,5 +1,6 @@
 package com.winemall.order.live;
 
+import static com.winemall.order.Shop.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,96 +9,57 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
-import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
-import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
-import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.order.OrderApplication;
-import com.winemall.starter.secret.LocalMall;
-import com.winemall.test.ServiceTest;
+import com.winemall.order.AnotherInstance;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
-import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.ActiveProfiles;
-import org.springframework.test.context.TestPropertySource;
-import org.springframework.test.web.servlet.client.RestTestClient;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-@ServiceTest
-@ActiveProfiles(LocalMall.PROFILE)
-@TestPropertySource(
-        properties = {
-            "winemall.live.heartbeat=300ms",
-            "winemall.live.pong-timeout=4s",
-            "winemall.live.tick=50ms",
-            "winemall.live.sessions-per-customer-max=3",
-            "winemall.live.frames-received-max=3",
-            "winemall.live.snapshot-max=5"
-        })
+/// [OrderServiceTest] has the limits of sessions.
+@OrderServiceTest
 class LiveIT {
-
-    private static final ProductId WINE = new ProductId(UUID.randomUUID());
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final int port;
     private final JdbcClient jdbc;
-    private final Environment environment;
     private final MeterRegistry meters;
-    private final ShiftedClock clock;
-    private final RestTestClient http;
-    private final TestTopic<OrderOutcome> outcomes = TestTopic.open(Topics.ORDER_OUTCOMES);
-    private final TestTopic<CouponEvent> coupons = TestTopic.open(Topics.COUPON_EVENTS);
-    private final CustomerId customer = new CustomerId(UUID.randomUUID());
-    private final String token = TestTokens.customer(customer);
+    @AutoClose private final Shop shop;
+    @AutoClose private final TestTopic<CouponEvent> coupons = TestTopic.open(Topics.COUPON_EVENTS);
+    private final CustomerId customer;
+    private final String token;
     private final List<OpenPage> pages = new ArrayList<>();
 
-    LiveIT(
-            @LocalServerPort int port,
-            JdbcClient jdbc,
-            Environment environment,
-            MeterRegistry meters,
-            ShiftedClock clock) {
+    LiveIT(@LocalServerPort int port, JdbcClient jdbc, MeterRegistry meters) {
         this.port = port;
         this.jdbc = jdbc;
-        this.environment = environment;
         this.meters = meters;
-        this.clock = clock;
-        this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+        this.shop = new Shop(port);
+        this.customer = shop.customer.id();
+        this.token = shop.customer.token();
     }
 
     @AfterEach
     void close() {
-        clock.shift(Duration.ZERO);
         pages.forEach(OpenPage::close);
-        outcomes.close();
-        coupons.close();
     }
 
     // Access.
@@ -120,27 +82,18 @@ class LiveIT {
 
     @Test
     void a_token_in_a_subprotocol_is_ignored_for_other_requests() {
-        http.get()
-                .uri("/api/orders")
-                .header("Sec-WebSocket-Protocol", "bearer, " + token)
-                .exchange()
-                .expectStatus()
-                .isUnauthorized();
-        http.get()
-                .uri("/api/orders/live")
-                .header("Sec-WebSocket-Protocol", "bearer, " + token)
-                .exchange()
-                .expectStatus()
-                .isBadRequest()
-                .expectHeader()
-                .contentType(MediaType.APPLICATION_PROBLEM_JSON);
+        var client = shop.visitor.with("Sec-WebSocket-Protocol", "bearer, " + token);
+
+        client.get("/api/orders").expect(401);
+        assertThat(client.get("/api/orders/live").expect(400).header("Content-Type"))
+                .isEqualTo("application/problem+json");
     }
 
     @Test
     void a_session_ends_when_its_token_expires() throws Exception {
-        var page = open();
+        var issuedAt = Instant.now().minus(Duration.ofHours(1)).plusSeconds(3);
 
-        clock.shift(Duration.ofHours(1).plusSeconds(1));
+        var page = open(port, TestTokens.customer(customer, issuedAt));
 
         assertThat(page.closed()).isEqualTo(4401);
     }
@@ -164,13 +117,13 @@ class LiveIT {
     @Test
     void a_session_gets_each_change_of_an_order() {
         var page = open();
-        var order = place();
+        var order = shop.placed();
 
-        outcomes.send(awaiting(order, 2, 7));
+        shop.saga.queue(order, 7);
         var place = page.awaitFrame("queue", order, "RESERVED");
-        outcomes.send(completed(order, 3));
+        shop.accept(order);
         page.awaitFrame("order", order, "NOTPAYED");
-        outcomes.send(canceled(order, 4, CancelReason.STOCK_LOST));
+        shop.saga.cancel(order, CancelReason.STOCK_LOST);
         var ended = page.awaitFrame("order", order, "CANCELLED");
 
         assertThat(place.get("position").asInt()).isEqualTo(7);
@@ -183,12 +136,11 @@ class LiveIT {
 
     @Test
     void a_session_gets_its_own_customers_orders_only() {
-        var stranger = OpenPage.at(port, TestTokens.customer(new CustomerId(UUID.randomUUID())));
-        pages.add(stranger);
+        var stranger = open(port, shop.newCustomer().token());
         var page = open();
-        var order = place();
+        var order = shop.placed();
 
-        outcomes.send(completed(order, 2));
+        shop.accept(order);
 
         page.awaitFrame("order", order, "NOTPAYED");
         assertThat(stranger.frames()).isEmpty();
@@ -196,14 +148,15 @@ class LiveIT {
 
     @Test
     void a_new_session_starts_with_the_current_state() {
-        var open = place();
-        var longGone = place();
-        var justEnded = place();
-        var others = Stream.generate(this::place).limit(3).map(OrderId::toString).toList();
-        outcomes.send(completed(open, 2));
-        outcomes.send(canceled(longGone, 2, CancelReason.STOCK_OUT));
-        outcomes.send(canceled(justEnded, 2, CancelReason.STOCK_OUT));
-        await().until(() -> ended() == 2);
+        var open = shop.placed();
+        var longGone = shop.placed();
+        var justEnded = shop.placed();
+        var others = Stream.generate(shop::placed).limit(3).map(OrderId::toString).toList();
+        shop.accept(open);
+        shop.saga.cancel(longGone, CancelReason.STOCK_OUT);
+        shop.saga.cancel(justEnded, CancelReason.STOCK_OUT);
+        shop.customer.awaitStatus(longGone, "STOCK_OUT");
+        shop.customer.awaitStatus(justEnded, "STOCK_OUT");
         jdbc.sql(
                         "update customer_order set updated_at = updated_at - interval '1 h' where id = :id")
                 .param("id", longGone.value())
@@ -219,7 +172,7 @@ class LiveIT {
 
     @Test
     void a_new_session_gets_a_limited_number_of_orders_the_newest_first() {
-        var orders = Stream.generate(this::place).limit(7).toList();
+        var orders = Stream.generate(shop::placed).limit(7).toList();
 
         var page = open();
 
@@ -254,18 +207,14 @@ class LiveIT {
     // Several instances.
 
     @Test
-    void changes_reach_the_sessions_of_all_instances() throws Exception {
+    void changes_reach_the_sessions_of_all_instances(@Autowired Environment settings)
+            throws Exception {
         var here = open();
         OpenPage there;
-        try (var another = anotherInstance()) {
-            there =
-                    OpenPage.at(
-                            another.getEnvironment()
-                                    .getRequiredProperty("local.server.port", int.class),
-                            token);
-            pages.add(there);
-            var orders = Stream.generate(this::place).limit(20).toList();
-            orders.forEach(order -> outcomes.send(completed(order, 2)));
+        try (var another = new AnotherInstance(settings, Map.of())) {
+            there = open(another.port(), token);
+            var orders = Stream.generate(shop::placed).limit(20).toList();
+            orders.forEach(order -> shop.saga.send(Shop.completed(order, 0, 0, WINDOW)));
             var campaign = new CampaignId(UUID.randomUUID());
             coupons.send(assigned(campaign, Instant.now()));
 
@@ -283,7 +232,7 @@ class LiveIT {
     void an_instance_reads_an_order_once_for_all_its_sessions() {
         var one = open();
         var other = open();
-        var order = place();
+        var order = shop.placed();
         one.awaitFrame("order", changedElsewhere(order), "STOCK_OUT");
         double before = reads();
 
@@ -292,7 +241,7 @@ class LiveIT {
         }
         // This version of the order is known here already.
         say("%s %s 2".formatted(order, customer));
-        var next = changedElsewhere(place());
+        var next = changedElsewhere(shop.placed());
         one.awaitFrame("order", next, "STOCK_OUT");
         other.awaitFrame("order", next, "STOCK_OUT");
 
@@ -302,8 +251,8 @@ class LiveIT {
     @Test
     void notifications_missed_while_listen_was_disconnected_are_sent_afterwards() {
         var page = open();
-        var order = place();
-        page.awaitFrame("order", changedElsewhere(place()), "STOCK_OUT");
+        var order = shop.placed();
+        page.awaitFrame("order", changedElsewhere(shop.placed()), "STOCK_OUT");
 
         jdbc.sql(
                         """
@@ -328,28 +277,20 @@ class LiveIT {
     // Clients that misbehave.
 
     @Test
-    void a_client_that_does_not_read_is_disconnected_and_delays_no_other() {
+    void a_client_that_does_not_read_is_disconnected_and_an_idle_one_is_not() {
         pages.add(OpenPage.thatDoesNotRead(port, token));
         var page = open();
         double before = ended("UNRESPONSIVE");
 
-        var order = place();
-        outcomes.send(completed(order, 2));
+        var order = shop.placed();
+        shop.accept(order);
 
         page.awaitFrame("order", order, "NOTPAYED");
         await().untilAsserted(() -> assertThat(ended("UNRESPONSIVE")).isEqualTo(before + 1));
+
+        // The other session was idle for as long, and has answered its pings.
+        page.awaitFrame("order", shop.accepted(), "NOTPAYED");
         assertThat(page.isOpen()).isTrue();
-    }
-
-    @Test
-    void an_idle_session_stays_open() {
-        var page = open();
-
-        await().pollDelay(Duration.ofSeconds(2)).until(page::isOpen);
-
-        var order = place();
-        outcomes.send(completed(order, 2));
-        page.awaitFrame("order", order, "NOTPAYED");
     }
 
     @Test
@@ -358,8 +299,8 @@ class LiveIT {
         page.say("hello?");
         page.say(new byte[] {1, 2, 3});
         page.say("{\"type\":\"subscribe\"}");
-        var order = place();
-        outcomes.send(completed(order, 2));
+        var order = shop.placed();
+        shop.accept(order);
         page.awaitFrame("order", order, "NOTPAYED");
 
         page.say("and");
@@ -379,23 +320,13 @@ class LiveIT {
     // Helpers.
 
     private OpenPage open() {
-        var page = OpenPage.at(port, token);
-        pages.add(page);
-        return page;
+        return open(port, token);
     }
 
-    private OrderId place() {
-        var answer =
-                http.post()
-                        .uri("/api/orders")
-                        .header("Authorization", "Bearer " + token)
-                        .contentType(MediaType.APPLICATION_JSON)
-                        .body("{\"lines\":[{\"productId\":\"%s\",\"quantity\":1}]}".formatted(WINE))
-                        .exchange()
-                        .returnResult(String.class)
-                        .getResponseBody();
-        JsonNode order = JSON.readTree(answer);
-        return new OrderId(UUID.fromString(order.get("id").asString()));
+    private OpenPage open(int at, String by) {
+        var page = OpenPage.at(at, by);
+        pages.add(page);
+        return page;
     }
 
     /// Simulates another instance: changes the row and sends the notification.
@@ -423,60 +354,6 @@ class LiveIT {
                 .list();
     }
 
-    private ConfigurableApplicationContext anotherInstance() {
-        return new SpringApplicationBuilder(OrderApplication.class)
-                .run(
-                        Stream.concat(
-                                        Stream.of(
-                                                "--server.port=0",
-                                                "--spring.profiles.active=" + LocalMall.PROFILE),
-                                        Stream.of(
-                                                        "spring.datasource.url",
-                                                        "spring.datasource.username",
-                                                        "spring.datasource.password",
-                                                        "spring.data.redis.port",
-                                                        "winemall.kafka.servers",
-                                                        "winemall.tokens.keys")
-                                                .map(name ->
-                                                        "--%s=%s"
-                                                                .formatted(
-                                                                        name,
-                                                                        environment
-                                                                                .getRequiredProperty(
-                                                                                        name))))
-                                .toArray(String[]::new));
-    }
-
-    private OrderAwaitingStock awaiting(OrderId order, long version, int position) {
-        return new OrderAwaitingStock(
-                order,
-                version,
-                customer,
-                WINE,
-                "Almaviva",
-                position,
-                Instant.now().plusSeconds(60));
-    }
-
-    private OrderCompleted completed(OrderId order, long version) {
-        return new OrderCompleted(
-                order,
-                version,
-                customer,
-                List.of(new PricedLine(WINE, "Almaviva", 60_000, 1)),
-                null,
-                60_000,
-                0,
-                60_000,
-                false,
-                Instant.now().plusSeconds(7_200).truncatedTo(ChronoUnit.MICROS));
-    }
-
-    private OrderCanceled canceled(OrderId order, long version, CancelReason reason) {
-        return new OrderCanceled(
-                order, version, customer, reason, List.of(), null, null, Instant.now());
-    }
-
     private CouponAssigned assigned(CampaignId campaign, Instant at) {
         return new CouponAssigned(
                 campaign,
@@ -489,57 +366,11 @@ class LiveIT {
                 at);
     }
 
-    private long ended() {
-        return jdbc.sql(
-                        """
-                        select count(*)
-                        from customer_order
-                        where customer_id = :customer and status = 'STOCK_OUT'
-                        """)
-                .param("customer", customer.value())
-                .query(Long.class)
-                .single();
-    }
-
     private double reads() {
         return meters.get("winemall.live.reads").counter().count();
     }
 
     private double ended(String why) {
         return meters.get("winemall.live.closed").tag("reason", why).counter().count();
-    }
-
-    /// Differs from the real time by a fixed duration.
-    static final class ShiftedClock extends Clock {
-
-        private volatile Duration shift = Duration.ZERO;
-
-        void shift(Duration by) {
-            shift = by;
-        }
-
-        @Override
-        public Instant instant() {
-            return Instant.now().truncatedTo(ChronoUnit.MICROS).plus(shift);
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            throw new UnsupportedOperationException("the mall reckons in UTC");
-        }
-    }
-
-    @TestConfiguration(proxyBeanMethods = false)
-    static class Time {
-
-        @Bean
-        ShiftedClock clock() {
-            return new ShiftedClock();
-        }
     }
 }

@@ -1,6 +1,9 @@
 package com.winemall.order.payment;
 
-import static com.winemall.order.Shopper.PRICE;
+import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.Shop.ALMAVIVA;
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,106 +16,88 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.OrderReply;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.Shopper;
-import com.winemall.order.Shopper.Answer;
+import com.winemall.order.Shop;
 import com.winemall.test.TestTopic;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @OrderServiceTest
 class PaymentExtensionIT {
 
-    private static final Duration WINDOW = Duration.ofMinutes(5);
-
+    @AutoClose
     private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
-    private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
 
-    private final Shopper shopper;
-    private final int port;
+    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
+    @AutoClose private final Shop shop;
 
     PaymentExtensionIT(@LocalServerPort int port) {
-
-        this.port = port;
-        this.shopper = new Shopper(port);
-    }
-
-    @AfterEach
-    void close() {
-        commands.close();
-        replies.close();
-        shopper.close();
+        this.shop = new Shop(port);
     }
 
     @Test
     void the_stock_is_held_for_longer_before_the_deadline_moves() {
-        var order = shopper.toPay(PRICE, WINDOW);
-        var dueAt = shopper.get(order).time("paymentDueAt");
+        var order = shop.accepted();
+        var dueAt = shop.get(order).time("paymentDueAt");
         var answer = extend(order);
 
         var command = command(order, 1);
-        assertThat(command.lines()).containsExactly(new OrderLine(Shopper.WINE, 1));
+        assertThat(command.lines())
+                .containsExactly(new OrderLine(ALMAVIVA, 2), new OrderLine(BAROLO, 1));
         assertThat(command.until()).isAfter(dueAt.plus(WINDOW));
-        assertThat(shopper.get(order).time("paymentDueAt")).isEqualTo(dueAt);
+        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(dueAt);
         grant(command);
 
-        assertThat(answer.join().status()).isEqualTo(200);
+        answer.join().expect(200);
         assertThat(answer.join().time("paymentDueAt")).isEqualTo(dueAt.plus(WINDOW));
-        var told =
-                (PaymentExtended)
-                        shopper.events.await(
-                                it -> it instanceof PaymentExtended && it.orderId().equals(order));
+        var told = shop.saga.await(order, PaymentExtended.class);
         assertThat(told.paymentDueAt()).isEqualTo(dueAt.plus(WINDOW));
         assertThat(told.heldUntil()).isEqualTo(command.until());
     }
 
     @Test
     void a_queue_behind_the_wine_leaves_the_deadline_as_it_is() {
-        var order = shopper.toPay(PRICE, WINDOW);
-        var before = shopper.get(order).time("paymentDueAt");
+        var order = shop.accepted();
+        var before = shop.get(order).time("paymentDueAt");
         var answer = extend(order);
 
         replies.send(new HoldNotExtended(command(order, 1).commandId(), order));
 
-        assertThat(answer.join().status()).isEqualTo(409);
-        assertThat(answer.join().text("code")).isEqualTo("OTHERS_WAIT");
-        assertThat(shopper.get(order).time("paymentDueAt")).isEqualTo(before);
+        answer.join().assertProblem(409, "OTHERS_WAIT");
+        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(before);
     }
 
     @Test
     void a_late_reply_moves_the_deadline() {
-        var order = shopper.toPay(PRICE, WINDOW);
-        var before = shopper.get(order).time("paymentDueAt");
+        var order = shop.accepted();
+        var before = shop.get(order).time("paymentDueAt");
 
-        var unanswered = shopper.post(order, "payment-extensions");
+        var unanswered = shop.customer.post(order, "payment-extensions");
         grant(command(order, 1));
         grant(command(order, 1));
 
-        assertThat(unanswered.status()).isEqualTo(503);
-        await().until(() -> shopper.get(order).time("paymentDueAt").equals(before.plus(WINDOW)));
+        unanswered.expect(503);
+        await().until(() -> shop.get(order).time("paymentDueAt").equals(before.plus(WINDOW)));
     }
 
     @Test
     void an_order_that_cannot_be_paid_gets_no_more_time() {
-        var undecided = shopper.order(1).orderId();
-        var ended = shopper.toPay(PRICE, WINDOW);
-        shopper.post(ended, "cancellation");
+        var undecided = shop.placed();
+        var ended = shop.accepted();
+        shop.customer.post(ended, "cancellation");
 
         for (var order : new OrderId[] {undecided, ended}) {
-            var refused = shopper.post(order, "payment-extensions");
-            assertThat(refused.status()).isEqualTo(409);
-            assertThat(refused.text("code")).isEqualTo("WRONG_STATUS");
+            var refused = shop.customer.post(order, "payment-extensions");
+            refused.assertProblem(409, "WRONG_STATUS");
         }
-        try (var other = new Shopper(port)) {
-            assertThat(other.post(undecided, "payment-extensions").status()).isEqualTo(404);
-        }
+        shop.newCustomer().post(undecided, "payment-extensions").expect(404);
     }
 
     private CompletableFuture<Answer> extend(OrderId order) {
-        return CompletableFuture.supplyAsync(() -> shopper.post(order, "payment-extensions"));
+        return inBackground(() -> shop.customer.post(order, "payment-extensions"));
     }
 
     private ExtendHold command(OrderId order, int number) {

@@ -1,46 +1,61 @@
 package com.winemall.order.payment;
 
+import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.contracts.OrderId;
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.Shopper;
-import com.winemall.order.core.FulfilmentHold;
-import com.winemall.order.core.FulfilmentRules;
-import com.winemall.order.core.Order;
-import com.winemall.order.ordering.OrderBatches;
-import java.time.Duration;
+import com.winemall.order.Shop;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.TestPropertySource;
 
-/// A shop that is being tried out.
+/// A new shop: it is being tried out, and has no store in which orders could be collected.
 @OrderServiceTest
-@TestPropertySource(properties = "winemall.shop.trial=true")
+@TestPropertySource(properties = {"winemall.shop.trial=true", "winemall.fulfilment.pickup=false"})
 class TrialIT {
 
+    @AutoClose private final Shop shop;
+
+    TrialIT(@LocalServerPort int port) {
+        this.shop = new Shop(port);
+    }
+
     @Test
-    void a_paid_order_is_never_sent(@LocalServerPort int port, @Autowired OrderBatches batches) {
-        try (var shopper = new Shopper(port)) {
-            var order = shopper.toPay(Shopper.PRICE, Duration.ofMinutes(5));
+    void a_paid_order_is_never_sent() {
+        var order = shop.accepted();
+        sendToSeoul(order);
 
-            shopper.pay(order, "tok_ok");
-            shopper.outcomes.send(new OrderStockCommitted(order, 5, shopper.id));
+        shop.pay(order);
 
-            await().until(() -> shopper.get(order).text("status").equals("PREPARING"));
-            assertThat(shopper.get(order).text("hold")).isEqualTo("TEST_PAYMENT");
-            var onHold = new FulfilmentRules.Outcome.OnHold(FulfilmentHold.TEST_PAYMENT);
-            assertThat(
-                            batches.change(
-                                    order,
-                                    it ->
-                                            it.fulfilment()
-                                                    .ship(new Order.Shipment("Vine Post", "1"))))
-                    .contains(onHold);
-            assertThat(batches.change(order, it -> it.fulfilment().ready(null, "012345")))
-                    .contains(onHold);
-        }
+        assertThat(shop.get(order).text("hold")).isEqualTo("TEST_PAYMENT");
+        var refused = shop.admin.post(order, "shipment", Shop.PARCEL);
+        refused.assertProblem(409, "ORDER_ON_HOLD");
+        assertThat(refused.text("hold")).isEqualTo("TEST_PAYMENT");
+    }
+
+    @Test
+    void an_order_is_paid_once_it_has_an_address() {
+        var order = shop.accepted();
+
+        shop.customer.post(order, "payment-sessions").assertProblem(409, "FULFILMENT_MISSING");
+        shop.customer.pay(order, "tok_ok").assertProblem(409, "FULFILMENT_MISSING");
+        assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");
+
+        sendToSeoul(order);
+
+        assertThat(shop.customer.post(order, "payment-sessions").number("amount"))
+                .isEqualTo(TOTAL + 3_000);
+        assertThat(shop.customer.pay(order, "tok_declined").code()).isEqualTo("PAYMENT_DECLINED");
+    }
+
+    private void sendToSeoul(OrderId order) {
+        var delivery =
+                """
+                {"type":"DELIVERY","address":{"recipient":"Kim","phone":"010-1234-5678",
+                 "postalCode":"04524","line1":"Seoul","country":"KR"}}
+                """;
+        shop.customer.put("/api/orders/" + order + "/fulfilment", delivery).expect(200);
     }
 }

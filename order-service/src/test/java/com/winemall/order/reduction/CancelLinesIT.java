@@ -1,5 +1,9 @@
 package com.winemall.order.reduction;
 
+import static com.winemall.order.Shop.ALMAVIVA;
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.TOTAL;
+import static com.winemall.order.Shop.linesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,10 +12,14 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import com.winemall.order.payment.RememberingProvider;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,38 +32,35 @@ class CancelLinesIT {
 
     private final JdbcClient jdbc;
     private final RememberingProvider provider;
-    private final TwoWines shop;
+    @AutoClose private final Shop shop;
 
     CancelLinesIT(JdbcClient jdbc, RememberingProvider provider, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;
-        this.shop = new TwoWines(port);
+        this.shop = new Shop(port);
     }
 
     @AfterEach
-    void close() {
+    void bring_the_provider_back() {
         provider.down(false);
-        shop.close();
     }
 
     @Test
     void a_line_cancelled_before_the_payment_lowers_the_total() {
         var order = shop.accepted();
 
-        var reduced = shop.cancel(order, TwoWines.BAROLO, 1);
+        var reduced = cancel(order, BAROLO, 1);
 
-        assertThat(reduced.status()).isEqualTo(202);
-        assertThat(reduced.body().get("lines").size()).isEqualTo(1);
+        reduced.expect(202);
+        assertThat(reduced.at("/lines").size()).isEqualTo(1);
         assertThat(reduced.number("discount")).isEqualTo(750);
         assertThat(reduced.number("total")).isEqualTo(59_250);
-        var event = shop.reduction(order);
+        var event = shop.saga.await(order, OrderReduced.class);
         assertThat(event.left())
-                .containsExactly(
-                        new ReducedLine(TwoWines.ALMAVIVA, 2, 0),
-                        new ReducedLine(TwoWines.BAROLO, 0, 0));
+                .containsExactly(new ReducedLine(ALMAVIVA, 2, 0), new ReducedLine(BAROLO, 0, 0));
         assertThat(event.total()).isEqualTo(59_250);
-        assertThat(shop.cancel(order, TwoWines.BAROLO, 1).number("total")).isEqualTo(59_250);
-        shop.stockSettled(event);
+        assertThat(cancel(order, BAROLO, 1).number("total")).isEqualTo(59_250);
+        shop.saga.settleStock(event);
         shop.pay(order);
         assertThat(provider.booksOf(order).captured()).isEqualTo(59_250);
         assertThat(shop.brokenChecks()).isEmpty();
@@ -64,32 +69,37 @@ class CancelLinesIT {
     @Test
     void the_rest_of_a_reduced_order_can_be_cancelled() {
         var order = shop.paid();
-        shop.stockSettled(shop.reductionBy(order, () -> shop.cancel(order, TwoWines.ALMAVIVA, 1)));
+        cancel(order, ALMAVIVA, 1);
+        shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
 
         var cancelled =
-                shop.post(
+                shop.customer.post(
                         order,
                         "cancellation",
-                        shop.token,
-                        TwoWines.lines(
-                                new OrderLine(TwoWines.ALMAVIVA, 1),
-                                new OrderLine(TwoWines.BAROLO, 1)));
+                        linesOf(new OrderLine(ALMAVIVA, 1), new OrderLine(BAROLO, 1)));
 
         assertThat(cancelled.text("status")).isEqualTo("CANCELLED");
-        await().untilAsserted(() ->
-                assertThat(provider.booksOf(order).returned()).isEqualTo(TwoWines.TOTAL));
-        assertThat(shop.refunds(order, 2)).containsExactlyInAnyOrder(29_625L, 49_375L);
+        await().untilAsserted(
+                        () -> assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL));
+        assertThat(shop.saga.await(2, order, OrderRefunded.class))
+                .extracting(OrderRefunded::amount)
+                .containsExactlyInAnyOrder(29_625L, 49_375L);
     }
 
     @Test
     void a_reduction_is_published_until_its_stock_is_settled() {
         var order = shop.accepted();
-        shop.cancel(order, TwoWines.BAROLO, 1);
+        cancel(order, BAROLO, 1);
 
-        var repeated = shop.events.await(2, it -> TwoWines.isAbout(it, order, OrderReduced.class));
+        jdbc.sql(
+                        "update order_reduction set due_at = due_at - interval '1 hour' where order_id = ?")
+                .param(order.value())
+                .update();
+
+        var repeated = shop.saga.await(2, order, OrderReduced.class);
 
         assertThat(repeated.get(1)).isEqualTo(repeated.get(0));
-        shop.stockSettled((OrderReduced) repeated.get(0));
+        shop.saga.settleStock(repeated.get(0));
         await().untilAsserted(() -> assertThat(due(order)).isZero());
     }
 
@@ -101,22 +111,24 @@ class CancelLinesIT {
     void more_than_there_is_cannot_be_cancelled(UUID wine, int quantity) {
         var order = shop.accepted();
 
-        var refused = shop.cancel(order, new ProductId(wine), quantity);
+        var refused = cancel(order, new ProductId(wine), quantity);
 
-        assertThat(refused.status()).isEqualTo(400);
-        assertThat(refused.text("code")).isEqualTo("INVALID_REQUEST");
-        assertThat(shop.get(order).number("total")).isEqualTo(TwoWines.TOTAL);
+        refused.assertProblem(400, "INVALID_REQUEST");
+        assertThat(shop.get(order).number("total")).isEqualTo(TOTAL);
     }
 
     @Test
     void the_rest_of_an_order_must_reach_the_minimum_charge() {
-        var order = shop.accepted(79_800);
+        var order = shop.accept(shop.placed(), 79_800, 0);
 
-        var refused = shop.cancel(order, TwoWines.ALMAVIVA, 2);
+        var refused = cancel(order, ALMAVIVA, 2);
 
-        assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.text("code")).isEqualTo("NOT_CANCELLABLE");
+        refused.assertProblem(409, "NOT_CANCELLABLE");
         assertThat(shop.get(order).number("total")).isEqualTo(200);
+    }
+
+    private Answer cancel(OrderId order, ProductId wine, int quantity) {
+        return shop.customer.post(order, "cancellation", linesOf(new OrderLine(wine, quantity)));
     }
 
     private long due(OrderId order) {
@@ -136,14 +148,13 @@ class CancelLinesIT {
         var order = shop.paid();
 
         var answer =
-                shop.post(
+                shop.admin.post(
                         order,
                         "cancellation",
-                        shop.admin,
                         "{\"reason\":\"fraud?\",\"message\":\" Please call us. \"}");
 
-        assertThat(answer.status()).isEqualTo(202);
-        assertThat(shop.asStaff("/api/orders/" + order).text("cancellationNote"))
+        answer.expect(202);
+        assertThat(shop.admin.get("/api/orders/" + order).text("cancellationNote"))
                 .isEqualTo("fraud?");
         assertThat(shop.get(order).text("cancellationMessage")).isEqualTo("Please call us.");
         assertThat(shop.get(order).body().toString()).doesNotContain("fraud");

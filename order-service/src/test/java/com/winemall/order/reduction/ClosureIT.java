@@ -1,116 +1,97 @@
 package com.winemall.order.reduction;
 
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.linesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderLine;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.web.servlet.client.RestTestClient;
 
 @OrderServiceTest
 class ClosureIT {
 
-    private static final String ORDER = TwoWines.lines(new OrderLine(TwoWines.BAROLO, 1));
+    private static final String ORDER = linesOf(new OrderLine(BAROLO, 1));
 
-    private final TwoWines shop;
-    private final RestTestClient http;
+    @AutoClose private final Shop shop;
+
     private final JdbcClient jdbc;
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final Instant tomorrow = now.plus(Duration.ofDays(1));
 
     ClosureIT(@LocalServerPort int port, JdbcClient jdbc) {
-        this.shop = new TwoWines(port);
+        this.shop = new Shop(port);
         this.jdbc = jdbc;
-        this.http =
-                RestTestClient.bindToServer()
-                        .baseUrl("http://127.0.0.1:" + port)
-                        .defaultHeader("Authorization", "Bearer " + shop.admin)
-                        .build();
     }
 
     @AfterEach
     void open() {
-        http.delete().uri("/api/closure").exchange().expectStatus().isNoContent();
-        shop.close();
+        shop.admin.delete("/api/closure").expect(204);
     }
 
     @Test
     void no_request_leads_to_a_new_order_until_the_shop_is_opened() {
         var event = "/api/events/" + UUID.randomUUID();
         var one = "{\"quantity\":1}";
-        close(now, tomorrow).expectStatus().isOk();
+        close(now, tomorrow).expect(200);
 
         assertThat(
                         List.of(
-                                shop.send("/api/orders", shop.token, ORDER, null),
-                                shop.send("/api/orders", shop.token, ORDER, "a key"),
-                                shop.send(event + "/entries", shop.token, one, null),
-                                shop.send(
-                                        event + "/wishes/" + UUID.randomUUID() + "/grant",
-                                        shop.admin,
-                                        one,
-                                        null),
-                                shop.send(
+                                shop.customer.post("/api/orders", ORDER),
+                                shop.customer.withKey("a key").post("/api/orders", ORDER),
+                                shop.customer.post(event + "/entries", one),
+                                shop.admin.post(
+                                        event + "/wishes/" + UUID.randomUUID() + "/grant", one),
+                                shop.admin.post(
                                         event + "/allocations/grants",
-                                        shop.admin,
-                                        "{\"email\":\"a@b.c\",\"quantity\":1}",
-                                        null)))
+                                        "{\"email\":\"a@b.c\",\"quantity\":1}")))
                 .allSatisfy(answer -> {
-                    assertThat(answer.text("code")).isEqualTo("SHOP_CLOSED");
+                    assertThat(answer.code()).isEqualTo("SHOP_CLOSED");
                     assertThat(answer.text("until")).isEqualTo(tomorrow.toString());
-                    assertThat(answer.body().at("/message/ko").asString()).isEqualTo("설 연휴");
+                    assertThat(answer.text("/message/ko")).isEqualTo("설 연휴");
                 });
-        http.put()
-                .uri(event + "/wishes/me")
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(one)
-                .exchange()
-                .expectBody()
-                .jsonPath("$.code")
-                .isEqualTo("SHOP_CLOSED");
+        assertThat(shop.admin.put(event + "/wishes/me", one).code()).isEqualTo("SHOP_CLOSED");
 
-        http.delete().uri("/api/closure").exchange().expectStatus().isNoContent();
-        assertThat(shop.send("/api/orders", shop.token, ORDER, "a key").status()).isEqualTo(202);
+        shop.admin.delete("/api/closure").expect(204);
+        shop.customer.withKey("a key").post("/api/orders", ORDER).expect(202);
     }
 
     @Test
     void running_orders_are_answered_paid_and_refunded() {
         var order = shop.accepted();
-        var placed = shop.send("/api/orders", shop.token, ORDER, "lost");
-        close(now, tomorrow).expectStatus().isOk();
+        var placed = shop.customer.withKey("lost").post("/api/orders", ORDER);
+        close(now, tomorrow).expect(200);
 
-        assertThat(shop.send("/api/orders", shop.token, ORDER, "lost").text("id"))
+        assertThat(shop.customer.withKey("lost").post("/api/orders", ORDER).text("id"))
                 .isEqualTo(placed.text("id"));
         shop.pay(order);
-        shop.post(order, "refunds", shop.admin, TwoWines.refundOf(1_000));
+        shop.refund(order, 1_000);
         shop.awaitRefunds(order, "REFUNDED");
     }
 
     @Test
     void a_closure_begins_and_ends_by_itself() {
-        close(tomorrow, tomorrow.plusSeconds(60))
-                .expectBody()
-                .jsonPath("$.closed")
-                .isEqualTo(false)
-                .jsonPath("$.closure.from")
-                .isEqualTo(tomorrow.toString());
-        assertThat(shop.send("/api/orders", shop.token, ORDER, null).status()).isEqualTo(202);
+        var planned = close(tomorrow, tomorrow.plusSeconds(60));
+        assertThat(planned.text("closed")).isEqualTo("false");
+        assertThat(planned.time("/closure/from")).isEqualTo(tomorrow);
+        shop.customer.post("/api/orders", ORDER).expect(202);
 
-        close(now, Instant.now().plusSeconds(3)).expectBody().jsonPath("$.closed").isEqualTo(true);
+        assertThat(close(now, Instant.now().plusSeconds(3)).text("closed")).isEqualTo("true");
 
-        await().until(() -> shop.send("/api/orders", shop.token, ORDER, null).status() == 202);
-        assertThat(shop.asStaff("/api/closure").body().has("closure")).isFalse();
+        await().until(() -> shop.customer.post("/api/orders", ORDER).status() == 202);
+        assertThat(shop.admin.get("/api/closure").has("closure")).isFalse();
     }
 
     @Test
@@ -120,31 +101,24 @@ class ClosureIT {
                 .update();
         jdbc.sql("notify closure_changed, 'changed'").update();
 
-        await().until(() -> shop.asStaff("/api/closure").body().get("closed").asBoolean());
+        await().until(() -> shop.admin.get("/api/closure").at("/closed").asBoolean());
     }
 
     @Test
     void a_time_that_cannot_be_meant_is_refused() {
-        close(now, now.minusSeconds(1)).expectStatus().isBadRequest();
-        close(tomorrow, tomorrow).expectStatus().isBadRequest();
-        close(now, now.plus(Duration.ofDays(400))).expectStatus().isBadRequest();
+        close(now, now.minusSeconds(1)).expect(400);
+        close(tomorrow, tomorrow).expect(400);
+        close(now, now.plus(Duration.ofDays(400))).expect(400);
 
-        assertThat(shop.asStaff("/api/closure").body().has("closure")).isFalse();
+        assertThat(shop.admin.get("/api/closure").has("closure")).isFalse();
     }
 
-    private RestTestClient.ResponseSpec close(Instant from, Instant until) {
+    private Answer close(Instant from, Instant until) {
         var body =
-                Map.of(
-                        "from",
-                        from.toString(),
-                        "until",
-                        until.toString(),
-                        "message",
-                        Map.of("ko", "설 연휴", "en", "New Year"));
-        return http.put()
-                .uri("/api/closure")
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(body)
-                .exchange();
+                """
+                {"from":"%s","until":"%s","message":{"ko":"설 연휴","en":"New Year"}}
+                """
+                        .formatted(from, until);
+        return shop.admin.put("/api/closure", body);
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.reduction;
 
+import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,13 +8,14 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import com.winemall.order.core.PaymentProvider.Dispute;
 import com.winemall.order.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.payment.RememberingProvider;
 import com.winemall.order.payment.reconciliation.Reconciliation;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,12 +28,11 @@ class DisputeIT {
 
     private static final Instant OPENED = Instant.parse("2026-12-20T09:00:00Z");
     private static final Instant DEADLINE = OPENED.plus(Duration.ofDays(7));
-    private static final String PARCEL = "{\"carrier\":\"Vine Post\",\"trackingNumber\":\"1\"}";
 
     private final RememberingProvider provider;
     private final Reconciliation reconciliation;
     private final JdbcClient jdbc;
-    private final TwoWines shop;
+    @AutoClose private final Shop shop;
 
     DisputeIT(
             RememberingProvider provider,
@@ -41,12 +42,7 @@ class DisputeIT {
         this.provider = provider;
         this.reconciliation = reconciliation;
         this.jdbc = jdbc;
-        this.shop = new TwoWines(port);
-    }
-
-    @AfterEach
-    void close() {
-        shop.close();
+        this.shop = new Shop(port);
     }
 
     @Test
@@ -56,35 +52,24 @@ class DisputeIT {
         report(order, DisputeStatus.OPEN);
         shop.report(order);
 
-        var told =
-                (PaymentDisputed)
-                        shop.events.await(it -> TwoWines.isAbout(it, order, PaymentDisputed.class));
+        var told = shop.saga.await(order, PaymentDisputed.class);
         assertThat(told.respondBy()).isEqualTo(DEADLINE);
-        assertThat(
-                        shop.asStaff("/api/payments/disputes?size=100")
-                                .body()
-                                .findValuesAsString("orderId"))
+        assertThat(shop.admin.get("/api/payments/disputes?size=100").values("orderId"))
                 .containsOnlyOnce(order.toString());
-        assertThat(shop.read("/api/payments/disputes", shop.token).status()).isEqualTo(403);
+        shop.customer.get("/api/payments/disputes").expect(403);
         assertThat(shop.get(order).text("hold")).isEqualTo("DISPUTE");
-        assertThat(shop.post(order, "shipment", shop.admin, PARCEL).text("code"))
+        assertThat(shop.admin.post(order, "shipment", Shop.PARCEL).code())
                 .isEqualTo("ORDER_ON_HOLD");
-        assertThat(shop.post(order, "readiness", shop.admin, "{}").text("code"))
-                .isEqualTo("ORDER_ON_HOLD");
-        assertThat(shop.post(order, "refunds", shop.admin, TwoWines.refundOf(5_000)).text("code"))
-                .isEqualTo("NOT_REFUNDABLE");
+        assertThat(shop.admin.post(order, "readiness").code()).isEqualTo("ORDER_ON_HOLD");
+        assertThat(shop.refund(order, 5_000).code()).isEqualTo("NOT_REFUNDABLE");
 
         report(order, DisputeStatus.CLOSED);
 
-        assertThat(shop.post(order, "shipment", shop.admin, PARCEL).status()).isEqualTo(200);
-        assertThat(
-                        shop.asStaff("/api/payments/disputes?orderId=" + order)
-                                .body()
-                                .findValuesAsString("status"))
+        shop.admin.post(order, "shipment", Shop.PARCEL).expect(200);
+        assertThat(shop.admin.get("/api/payments/disputes?orderId=" + order).values("status"))
                 .containsExactly("CLOSED");
-        shop.events.await(it -> TwoWines.isAbout(it, order, OrderShipped.class));
-        assertThat(shop.events.messages())
-                .filteredOn(it -> TwoWines.isAbout(it, order, PaymentDisputed.class))
+        shop.saga.await(order, OrderShipped.class);
+        assertThat(shop.saga.received(PaymentDisputed.class, it -> it.orderId().equals(order)))
                 .hasSize(1);
     }
 
@@ -96,7 +81,7 @@ class DisputeIT {
         var order = shop.paid();
         provider.dispute(order, dispute(DisputeStatus.OPEN));
 
-        shop.post(order, "cancellation", shop.token, "{}");
+        shop.customer.post(order, "cancellation");
 
         shop.awaitRefunds(order, "HELD");
         assertThat(provider.booksOf(order).returned()).isZero();
@@ -117,7 +102,7 @@ class DisputeIT {
 
         await().untilAsserted(
                         () -> assertThat(shop.get(order).text("hold")).isEqualTo("CHARGEBACK"));
-        assertThat(shop.post(order, "shipment", shop.admin, PARCEL).text("code"))
+        assertThat(shop.admin.post(order, "shipment", Shop.PARCEL).code())
                 .isEqualTo("ORDER_ON_HOLD");
     }
 
@@ -128,24 +113,20 @@ class DisputeIT {
         var order = shop.paid();
         var decision = "/api/payments/disputes/" + order + "/decision";
         shop.report(order + " disputed");
-        shop.post(order, "cancellation", shop.token, "{}");
+        shop.customer.post(order, "cancellation");
         shop.awaitRefunds(order, "HELD");
 
-        assertThat(shop.send(decision, shop.token, "{\"status\":\"CLOSED\"}", null).status())
-                .isEqualTo(403);
-        assertThat(shop.send(decision, shop.admin, "{\"status\":\"OPEN\"}", null).status())
-                .isEqualTo(400);
-        assertThat(shop.send(decision, shop.admin, "{\"status\":\"CLOSED\"}", null).status())
-                .isEqualTo(204);
+        shop.customer.post(decision, "{\"status\":\"CLOSED\"}").expect(403);
+        shop.admin.post(decision, "{\"status\":\"OPEN\"}").expect(400);
+        shop.admin.post(decision, "{\"status\":\"CLOSED\"}").expect(204);
 
         shop.awaitRefunds(order, "REFUNDED");
         provider.dispute(
                 order,
-                new Dispute(
-                        Dispute.idAt(0), DisputeStatus.OPEN, TwoWines.TOTAL, "late", null, OPENED));
+                new Dispute(Dispute.idAt(0), DisputeStatus.OPEN, TOTAL, "late", null, OPENED));
         shop.report(order + " disputed");
         assertThat(shop.get(order).text("hold")).isEmpty();
-        assertThat(shop.send(decision, shop.admin, "{\"status\":\"LOST\"}", null).text("code"))
+        assertThat(shop.admin.post(decision, "{\"status\":\"LOST\"}").code())
                 .isEqualTo("NOT_DISPUTED");
     }
 
@@ -155,6 +136,6 @@ class DisputeIT {
     }
 
     private static Dispute dispute(DisputeStatus status) {
-        return new Dispute("dp_1", status, TwoWines.TOTAL, "fraudulent", DEADLINE, OPENED);
+        return new Dispute("dp_1", status, TOTAL, "fraudulent", DEADLINE, OPENED);
     }
 }

@@ -1,11 +1,14 @@
 package com.winemall.order.reduction;
 
+import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import com.winemall.order.core.PaymentProvider.RefundAnswer;
 import com.winemall.order.core.PaymentProvider.RefundFailed;
 import com.winemall.order.core.PaymentProvider.RefundPending;
@@ -13,7 +16,7 @@ import com.winemall.order.core.PaymentProvider.RefundRefused;
 import com.winemall.order.core.PaymentProvider.Refunded;
 import com.winemall.order.payment.RememberingProvider;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -26,40 +29,33 @@ class FailedRefundIT {
 
     private final RememberingProvider provider;
     private final JdbcClient jdbc;
-    private final TwoWines shop;
+    @AutoClose private final Shop shop;
 
     FailedRefundIT(RememberingProvider provider, JdbcClient jdbc, @LocalServerPort int port) {
         this.provider = provider;
         this.jdbc = jdbc;
-        this.shop = new TwoWines(port);
-    }
-
-    @AfterEach
-    void close() {
-        shop.close();
+        this.shop = new Shop(port);
     }
 
     @Test
     void a_pending_refund_is_on_its_way_until_it_has_succeeded() {
         var order = cancelledWith(new RefundPending());
         shop.awaitRefunds(order, "ACCEPTED");
-        assertThat(shop.get(order, "/refunds?all=true").body().at("/0/status").asString())
-                .isEqualTo("PENDING");
-        assertThat(shop.events.messages())
-                .noneMatch(it -> TwoWines.isAbout(it, order, OrderRefunded.class));
-        assertThat(act(order, "settlement", BY_TRANSFER).text("code"))
-                .isEqualTo("REFUND_NOT_FAILED");
+        assertThat(shop.get(order, "/refunds?all=true").text("/0/status")).isEqualTo("PENDING");
+        assertThat(shop.saga.received(OrderRefunded.class, it -> it.orderId().equals(order)))
+                .isEmpty();
+        assertThat(act(order, "settlement", BY_TRANSFER).code()).isEqualTo("REFUND_NOT_FAILED");
 
         provider.endRefunds(order, new Refunded());
 
-        assertThat(shop.refund(order).amount()).isEqualTo(TwoWines.TOTAL);
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(TOTAL);
         assertThat(refundCalls(order)).isEqualTo(1);
     }
 
     @Test
     void staff_settle_a_refund_that_failed_after_it_was_confirmed() {
         var order = cancelledWith(new Refunded());
-        shop.refund(order);
+        shop.saga.await(order, OrderRefunded.class);
 
         provider.endRefunds(order, new RefundFailed("expired_or_canceled_card"));
         shop.report(order);
@@ -67,26 +63,18 @@ class FailedRefundIT {
         var failure = failure(order);
         assertThat(failure.reason()).isEqualTo("expired_or_canceled_card");
         assertThat(failure.wasConfirmed()).isTrue();
-        assertThat(
-                        shop.asStaff("/api/payments/refunds?state=FAILED&size=100")
-                                .body()
-                                .findValuesAsString("orderId"))
+        assertThat(shop.admin.get("/api/payments/refunds?state=FAILED&size=100").values("orderId"))
                 .contains(order.toString());
-        assertThat(act(order, "settlement", "{\"settlement\":\" \"}").status()).isEqualTo(400);
-        assertThat(
-                        shop.send(
-                                        "/api/payments/refunds/" + order + "/settlement",
-                                        shop.token,
-                                        BY_TRANSFER,
-                                        null)
-                                .status())
-                .isEqualTo(403);
+        act(order, "settlement", "{\"settlement\":\" \"}").expect(400);
+        shop.customer
+                .post("/api/payments/refunds/" + order + "/settlement", BY_TRANSFER)
+                .expect(403);
 
         assertThat(act(order, "settlement", BY_TRANSFER).text("state")).isEqualTo("SETTLED");
 
-        var told = shop.events.await(2, it -> TwoWines.isAbout(it, order, OrderRefunded.class));
-        assertThat(((OrderRefunded) told.getLast()).settlement()).isEqualTo("Bank transfer");
-        assertThat(act(order, "retry", "{}").text("code")).isEqualTo("REFUND_NOT_FAILED");
+        var told = shop.saga.await(2, order, OrderRefunded.class);
+        assertThat(told.getLast().settlement()).isEqualTo("Bank transfer");
+        assertThat(act(order, "retry", "{}").code()).isEqualTo("REFUND_NOT_FAILED");
         assertThat(refundCalls(order)).isEqualTo(1);
         // The provider keeps the money, and that is no difference.
         jdbc.sql("update payment set updated_at = now() - interval '1 minute' where order_id = :id")
@@ -100,15 +88,15 @@ class FailedRefundIT {
         var order = shop.delivered();
         provider.answerRefunds(order, new RefundRefused("balance too low"));
 
-        var refund = shop.post(order, "refunds", shop.admin, TwoWines.refundOf(5_000)).text("id");
+        var refund = shop.refund(order, 5_000).text("id");
 
         assertThat(failure(order).amount()).isEqualTo(5_000);
         assertThat(refundCalls(order)).isEqualTo(3);
 
         provider.answerRefunds(order, new Refunded());
-        assertThat(act(refund, "retry", "{}").status()).isEqualTo(200);
+        act(refund, "retry", "{}").expect(200);
 
-        assertThat(shop.refund(order).amount()).isEqualTo(5_000);
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
         assertThat(provider.booksOf(order).returned()).isEqualTo(5_000);
     }
 
@@ -121,8 +109,7 @@ class FailedRefundIT {
         shop.awaitRefunds(order, "FAILED");
         assertThat(refundCalls(order)).isEqualTo(1);
         assertThat(shop.get(order, "/refunds").body()).isEmpty();
-        assertThat(act(UUID.randomUUID(), "retry", "{}").text("code"))
-                .isEqualTo("REFUND_NOT_FOUND");
+        assertThat(act(UUID.randomUUID(), "retry", "{}").code()).isEqualTo("REFUND_NOT_FOUND");
     }
 
     @Test
@@ -130,33 +117,32 @@ class FailedRefundIT {
         var order = shop.delivered();
 
         jdbc.sql(
-"""
-with paid as (update payment set refunded = 5000 where order_id = :order)
-insert into order_reduction (
-    id, order_id, order_version, removed, amount, retained, requested_at, due_at)
-values (gen_random_uuid(), :order, 9, '[]', 5000, -5000, now(), now())
-""")
+                        """
+                        with paid as (update payment set refunded = 5000 where order_id = :order)
+                        insert into order_reduction (
+                            id, order_id, order_version, removed, amount, retained, requested_at, due_at)
+                        values (gen_random_uuid(), :order, 9, '[]', 5000, -5000, now(), now())
+                        """)
                 .param("order", order.value())
                 .update();
 
-        assertThat(shop.refund(order).amount()).isEqualTo(5_000);
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
         assertThat(shop.brokenChecks()).isEmpty();
     }
 
     private OrderId cancelledWith(RefundAnswer answer) {
         var order = shop.paid();
         provider.answerRefunds(order, answer);
-        shop.post(order, "cancellation", shop.token, "{}");
+        shop.customer.post(order, "cancellation");
         return order;
     }
 
-    private TwoWines.Answer act(Object refund, String action, String body) {
-        return shop.send("/api/payments/refunds/" + refund + "/" + action, shop.admin, body, null);
+    private Answer act(Object refund, String action, String body) {
+        return shop.admin.post("/api/payments/refunds/" + refund + "/" + action, body);
     }
 
     private OrderEvent.RefundFailed failure(OrderId order) {
-        return (OrderEvent.RefundFailed)
-                shop.events.await(it -> TwoWines.isAbout(it, order, OrderEvent.RefundFailed.class));
+        return shop.saga.await(order, OrderEvent.RefundFailed.class);
     }
 
     private long refundCalls(OrderId order) {

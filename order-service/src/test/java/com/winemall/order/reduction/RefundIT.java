@@ -1,13 +1,21 @@
 package com.winemall.order.reduction;
 
+import static com.winemall.order.Shop.ALMAVIVA;
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.TOTAL;
+import static com.winemall.order.Shop.refundOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import com.winemall.order.payment.RememberingProvider;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -16,47 +24,37 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 class RefundIT {
 
     private final RememberingProvider provider;
-    private final TwoWines shop;
+    @AutoClose private final Shop shop;
 
     RefundIT(RememberingProvider provider, @LocalServerPort int port) {
-
         this.provider = provider;
-        this.shop = new TwoWines(port);
+        this.shop = new Shop(port);
     }
 
     @AfterEach
-    void close() {
+    void bring_the_provider_back() {
         provider.down(false);
-        shop.close();
     }
 
     @Test
     void a_delivered_bottle_is_refunded_and_the_customer_sees_it() {
         var order = shop.delivered();
 
-        var refund =
-                shop.post(
-                        order,
-                        "refunds",
-                        shop.admin,
-                        TwoWines.refundOf(TwoWines.BAROLO, 1, "\"restock\":false"));
+        var refund = shop.admin.post(order, "refunds", refundOf(BAROLO, 1, "\"restock\":false"));
 
-        assertThat(refund.status()).isEqualTo(201);
+        refund.expect(201);
         assertThat(refund.text("id")).isNotEmpty();
         assertThat(refund.number("amount")).isEqualTo(19_750);
         assertThat(refund.text("status")).isEqualTo("PENDING");
-        assertThat(shop.reduction(order).left())
-                .containsExactly(
-                        new ReducedLine(TwoWines.ALMAVIVA, 2, 0),
-                        new ReducedLine(TwoWines.BAROLO, 0, 1));
-        var told = shop.refund(order);
+        assertThat(shop.saga.await(order, OrderReduced.class).left())
+                .containsExactly(new ReducedLine(ALMAVIVA, 2, 0), new ReducedLine(BAROLO, 0, 1));
+        var told = shop.saga.await(order, OrderRefunded.class);
         assertThat(told.amount()).isEqualTo(19_750);
         await().untilAsserted(() ->
-                assertThat(shop.get(order, "/refunds").body().at("/0/status").asString())
-                        .isEqualTo("REFUNDED"));
+                assertThat(shop.get(order, "/refunds").text("/0/status")).isEqualTo("REFUNDED"));
         assertThat(shop.get(order).text("status")).isEqualTo("DELIVERED");
         assertThat(shop.get(order).number("total")).isEqualTo(59_250);
-        shop.stockSettled(shop.reduction(order));
+        shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
         assertThat(shop.brokenChecks()).isEmpty();
     }
 
@@ -64,41 +62,29 @@ class RefundIT {
     void the_customer_gets_the_message_and_only_staff_the_reason() {
         var order = shop.delivered();
 
-        shop.post(
-                order,
-                "refunds",
-                shop.admin,
-                TwoWines.refundOf(TwoWines.BAROLO, 1, "\"restock\":false,\"message\":\"Sorry\""));
+        shop.admin.post(
+                order, "refunds", refundOf(BAROLO, 1, "\"restock\":false,\"message\":\"Sorry\""));
 
         var mine = shop.get(order, "/refunds").body().get(0);
         assertThat(mine.has("reason")).isFalse();
         assertThat(mine.get("message").asString()).isEqualTo("Sorry");
-        assertThat(shop.refund(order).message()).isEqualTo("Sorry");
-        assertThat(
-                        shop.asStaff("/api/orders/" + order + "/refunds")
-                                .body()
-                                .at("/0/reason")
-                                .asString())
+        assertThat(shop.saga.await(order, OrderRefunded.class).message()).isEqualTo("Sorry");
+        assertThat(shop.admin.get("/api/orders/" + order + "/refunds").text("/0/reason"))
                 .isEqualTo("cork");
-        shop.stockSettled(shop.reduction(order));
+        shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
     }
 
     @Test
     void an_amount_lowers_the_price_of_what_is_kept() {
         var order = shop.delivered();
 
-        assertThat(
-                        shop.post(order, "refunds", shop.admin, TwoWines.refundOf(5_000))
-                                .number("amount"))
-                .isEqualTo(5_000);
+        assertThat(shop.refund(order, 5_000).number("amount")).isEqualTo(5_000);
 
         assertThat(shop.get(order).number("total")).isEqualTo(74_000);
-        assertThat(shop.post(order, "refunds", shop.admin, TwoWines.refundOf(74_001)).text("code"))
-                .isEqualTo("REFUND_TOO_LARGE");
-        assertThat(shop.post(order, "refunds", shop.admin, TwoWines.refundOf(74_000)).status())
-                .isEqualTo(201);
-        await().untilAsserted(() ->
-                assertThat(provider.booksOf(order).returned()).isEqualTo(TwoWines.TOTAL));
+        assertThat(shop.refund(order, 74_001).code()).isEqualTo("REFUND_TOO_LARGE");
+        shop.refund(order, 74_000).expect(201);
+        await().untilAsserted(
+                        () -> assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL));
         assertThat(shop.brokenChecks()).isEmpty();
     }
 
@@ -107,16 +93,13 @@ class RefundIT {
         var order = shop.delivered();
         provider.down(true);
 
-        shop.post(order, "refunds", shop.admin, TwoWines.refundOf(5_000));
+        shop.refund(order, 5_000);
         await().untilAsserted(() ->
-                assertThat(
-                                shop.asStaff("/api/payments/refunds?size=100")
-                                        .body()
-                                        .findValuesAsString("error"))
+                assertThat(shop.admin.get("/api/payments/refunds?size=100").values("error"))
                         .contains("down"));
         provider.down(false);
 
-        assertThat(shop.refund(order).amount()).isEqualTo(5_000);
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
         assertThat(provider.booksOf(order).returned()).isEqualTo(5_000);
     }
 
@@ -125,8 +108,8 @@ class RefundIT {
         var order = shop.delivered();
         var key = UUID.randomUUID().toString();
 
-        var first = shop.post(order, "refunds", shop.admin, TwoWines.refundOf(5_000), key);
-        var second = shop.post(order, "refunds", shop.admin, TwoWines.refundOf(5_000), key);
+        var first = shop.admin.withKey(key).post(order, "refunds", refundOf(5_000));
+        var second = shop.admin.withKey(key).post(order, "refunds", refundOf(5_000));
 
         assertThat(second.text("id")).isEqualTo(first.text("id"));
         assertThat(shop.get(order).number("total")).isEqualTo(74_000);
@@ -136,19 +119,10 @@ class RefundIT {
     void an_unpaid_order_has_nothing_to_refund() {
         var order = shop.accepted();
 
-        var refused = shop.post(order, "refunds", shop.admin, TwoWines.refundOf(1));
+        var refused = shop.refund(order, 1);
 
-        assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.text("code")).isEqualTo("NOT_REFUNDABLE");
-        assertThat(shop.post(order, "refunds", shop.token, TwoWines.refundOf(1)).status())
-                .isEqualTo(403);
-        assertThat(
-                        shop.post(
-                                        order,
-                                        "refunds",
-                                        shop.admin,
-                                        "{\"reason\":\"x\",\"restock\":true}")
-                                .status())
-                .isEqualTo(400);
+        refused.assertProblem(409, "NOT_REFUNDABLE");
+        shop.customer.post(order, "refunds", refundOf(1)).expect(403);
+        shop.admin.post(order, "refunds", "{\"reason\":\"x\",\"restock\":true}").expect(400);
     }
 }

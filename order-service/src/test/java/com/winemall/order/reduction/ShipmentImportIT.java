@@ -3,7 +3,9 @@ package com.winemall.order.reduction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import com.winemall.order.spreadsheet.XlsxWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,34 +15,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.WorkbookFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.http.MediaType;
-import org.springframework.test.web.servlet.client.RestTestClient;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 @OrderServiceTest
 class ShipmentImportIT {
 
     private static final Charset KOREAN = Charset.forName("x-windows-949");
 
-    private final TwoWines shop;
-    private final RestTestClient http;
+    @AutoClose private final Shop shop;
 
     ShipmentImportIT(@LocalServerPort int port) {
-        this.shop = new TwoWines(port);
-        this.http =
-                RestTestClient.bindToServer()
-                        .baseUrl("http://127.0.0.1:" + port)
-                        .defaultHeader("Authorization", "Bearer " + shop.admin)
-                        .build();
-    }
-
-    @AfterEach
-    void close() {
-        shop.close();
+        this.shop = new Shop(port);
     }
 
     @Test
@@ -48,7 +35,7 @@ class ShipmentImportIT {
         var inTwoParcels = shop.paid();
         var cancelled = shop.paid();
         var rounded = shop.paid();
-        shop.post(cancelled, "cancellation", shop.token, "{}");
+        shop.customer.post(cancelled, "cancellation");
         var file =
                 String.join(
                                 "\r\n",
@@ -64,8 +51,8 @@ class ShipmentImportIT {
         var first = upload(file, "CJ");
         var again = upload(file, "CJ");
 
-        assertThat(first.get("shipped").asInt()).isEqualTo(1);
-        assertThat(first.findValuesAsString("result"))
+        assertThat(first.number("shipped")).isEqualTo(1);
+        assertThat(first.values("result"))
                 .containsExactly(
                         "SHIPPED",
                         "WRONG_STATUS",
@@ -73,12 +60,12 @@ class ShipmentImportIT {
                         "DAMAGED_NUMBER",
                         "SHIPPED",
                         "NO_NUMBER");
-        assertThat(first.at("/rows/1/row").asInt()).isEqualTo(3);
-        assertThat(first.at("/rows/1/orderStatus").asString()).isEqualTo("CANCELLED");
+        assertThat(first.number("/rows/1/row")).isEqualTo(3);
+        assertThat(first.text("/rows/1/orderStatus")).isEqualTo("CANCELLED");
         assertThat(numbersOf(inTwoParcels)).containsExactly("681200000001", "681200000005");
         assertThat(shop.get(rounded).text("status")).isEqualTo("PREPARING");
-        assertThat(again.get("shipped").asInt()).isZero();
-        assertThat(again.at("/rows/0/result").asString()).isEqualTo("UNCHANGED");
+        assertThat(again.number("shipped")).isZero();
+        assertThat(again.text("/rows/0/result")).isEqualTo("UNCHANGED");
     }
 
     @Test
@@ -96,7 +83,7 @@ class ShipmentImportIT {
     void an_old_file_does_not_undo_the_withdrawal_of_a_shipment() {
         var order = shop.paid();
         assertThat(resultOf(order, "CJ", "1")).isEqualTo("SHIPPED");
-        http.delete().uri("/api/orders/" + order + "/shipment").exchange().expectStatus().isOk();
+        shop.admin.delete("/api/orders/" + order + "/shipment").expect(200);
 
         assertThat(resultOf(order, "CJ", "1")).isEqualTo("WITHDRAWN");
         assertThat(shop.get(order).text("status")).isEqualTo("PREPARING");
@@ -107,14 +94,10 @@ class ShipmentImportIT {
     void the_packing_list_is_read_back_with_the_numbers_filled_in() throws IOException {
         var order = shop.paid();
         var list =
-                http.get()
-                        .uri("/api/orders?scope=all&q=" + order)
-                        .header("Accept", XlsxWriter.TYPE)
-                        .exchange()
-                        .returnResult(byte[].class)
-                        .getResponseBody();
+                shop.admin.with("Accept", XlsxWriter.TYPE).get("/api/orders?scope=all&q=" + order);
         var filled = new ByteArrayOutputStream();
-        try (var workbook = WorkbookFactory.create(new ByteArrayInputStream(list))) {
+        try (var workbook =
+                WorkbookFactory.create(new ByteArrayInputStream(list.response().body()))) {
             var sheet = workbook.getSheetAt(0);
             for (var title : sheet.getRow(0)) {
                 if (title.getStringCellValue().equals("trackingNumber")) {
@@ -134,24 +117,17 @@ class ShipmentImportIT {
     private String resultOf(OrderId order, String carrier, String... numbers) {
         var rows = Stream.of(numbers).map(it -> order + "," + it).collect(Collectors.joining("\n"));
         return upload(("Order,Tracking number\n" + rows).getBytes(KOREAN), carrier)
-                .at("/rows/0/result")
-                .asString();
+                .text("/rows/0/result");
     }
 
     private List<String> numbersOf(OrderId order) {
-        return shop.get(order).body().at("/shipment/parcels").findValuesAsString("trackingNumber");
+        return shop.get(order).at("/shipment/parcels").findValuesAsString("trackingNumber");
     }
 
-    private JsonNode upload(byte[] file, String carrier) {
-        var answer =
-                http.post()
-                        .uri("/api/shipments/imports?carrier=" + carrier)
-                        .contentType(MediaType.APPLICATION_OCTET_STREAM)
-                        .body(file)
-                        .exchange()
-                        .expectStatus()
-                        .isOk()
-                        .returnResult(String.class);
-        return JsonMapper.shared().readTree(answer.getResponseBody());
+    private Answer upload(byte[] file, String carrier) {
+        return shop.admin
+                .with("Content-Type", "application/octet-stream")
+                .send("POST", "/api/shipments/imports?carrier=" + carrier, file)
+                .expect(200);
     }
 }

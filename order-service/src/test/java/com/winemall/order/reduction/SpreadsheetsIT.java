@@ -1,9 +1,12 @@
 package com.winemall.order.reduction;
 
+import static com.winemall.starter.jdbc.SqlTable.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
 import com.winemall.order.payment.RememberingProvider;
 import com.winemall.order.spreadsheet.XlsxWriter;
 import java.io.ByteArrayInputStream;
@@ -15,13 +18,12 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// The files for the accounts, as Apache POI shows their cells.
 @OrderServiceTest
@@ -29,19 +31,12 @@ class SpreadsheetsIT {
 
     private final JdbcClient jdbc;
     private final RememberingProvider provider;
-    private final TwoWines shop;
-    private final RestTestClient http;
+    @AutoClose private final Shop shop;
 
     SpreadsheetsIT(JdbcClient jdbc, RememberingProvider provider, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;
-        this.shop = new TwoWines(port);
-        this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
-    }
-
-    @AfterEach
-    void close() {
-        shop.close();
+        this.shop = new Shop(port);
     }
 
     @Test
@@ -78,8 +73,8 @@ class SpreadsheetsIT {
     void the_sums_of_a_statement_are_those_of_the_provider() throws IOException {
         var lowered = shop.delivered();
         var cancelled = shop.paid();
-        shop.post(lowered, "refunds", shop.admin, TwoWines.refundOf(5_000));
-        shop.post(cancelled, "cancellation", shop.token, "{}");
+        shop.refund(lowered, 5_000);
+        shop.customer.post(cancelled, "cancellation");
         for (var order : List.of(lowered, cancelled)) {
             shop.awaitRefunds(order, "REFUNDED");
             move("payment set captured_at", "order_id", order, "2002-01-31T14:00:00Z");
@@ -104,7 +99,7 @@ class SpreadsheetsIT {
     @Test
     void a_month_that_is_over_stays_as_it_was_when_a_refund_comes_back() throws IOException {
         var order = shop.delivered();
-        shop.post(order, "refunds", shop.admin, TwoWines.refundOf(5_000));
+        shop.refund(order, 5_000);
         shop.awaitRefunds(order, "REFUNDED");
         move("returned_money set at", "order_id", order, "2003-01-15T00:00:00Z");
 
@@ -129,7 +124,7 @@ class SpreadsheetsIT {
     @Test
     void a_chargeback_counts_when_it_is_decided_and_without_what_was_refunded() throws IOException {
         var order = shop.delivered();
-        shop.post(order, "refunds", shop.admin, TwoWines.refundOf(9_000));
+        shop.refund(order, 9_000);
         shop.awaitRefunds(order, "REFUNDED");
         jdbc.sql(
                         """
@@ -162,12 +157,7 @@ class SpreadsheetsIT {
         "/api/payments/statement?from=2001-01-01&until=2002-01-01, until"
     })
     void a_period_that_is_not_understood_is_refused(String path, String parameter) {
-        get(path)
-                .expectStatus()
-                .isBadRequest()
-                .expectBody()
-                .jsonPath("$.errors[0].field")
-                .isEqualTo(parameter);
+        assertThat(get(path).expect(400).invalidField()).isEqualTo(parameter);
     }
 
     private void move(String column, String key, OrderId order, String to) {
@@ -177,16 +167,12 @@ class SpreadsheetsIT {
                 .update();
     }
 
-    private RestTestClient.ResponseSpec get(String path) {
-        return http.get()
-                .uri(path)
-                .header("Accept", XlsxWriter.TYPE)
-                .header("Authorization", "Bearer " + shop.admin)
-                .exchange();
+    private Answer get(String path) {
+        return shop.admin.with("Accept", XlsxWriter.TYPE).get(path);
     }
 
     private List<List<String>> sheet(String path, String name) throws IOException {
-        var file = get(path).expectStatus().isOk().returnResult(byte[].class).getResponseBody();
+        var file = get(path).expect(200).response().body();
         var shown = new DataFormatter(Locale.US);
         List<List<String>> rows = new ArrayList<>();
         try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file))) {

@@ -1,0 +1,47 @@
+package com.winemall.order;
+
+import com.winemall.starter.secret.LocalMall;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+
+/// A second instance of the service, with the same database, Kafka and Redis as the one under test.
+public final class AnotherInstance implements AutoCloseable {
+
+    private static final List<String> SHARED =
+            List.of(
+                    "spring.datasource.url",
+                    "spring.datasource.username",
+                    "spring.datasource.password",
+                    "spring.data.redis.port",
+                    "winemall.kafka.servers",
+                    "winemall.tokens.keys");
+
+    private final ConfigurableApplicationContext context;
+
+    /// @param first the settings of the instance under test
+    /// @param own those that differ
+    public AnotherInstance(Environment first, Map<String, String> own) {
+        Map<String, String> settings = new HashMap<>(own);
+        settings.put("server.port", "0");
+        settings.put("spring.profiles.active", LocalMall.PROFILE);
+        SHARED.forEach(name -> settings.putIfAbsent(name, first.getRequiredProperty(name)));
+        var arguments =
+                settings.entrySet().stream().map(it -> "--" + it.getKey() + "=" + it.getValue());
+        context =
+                new SpringApplicationBuilder(OrderApplication.class)
+                        .run(arguments.toArray(String[]::new));
+    }
+
+    public int port() {
+        return context.getEnvironment().getRequiredProperty("local.server.port", int.class);
+    }
+
+    @Override
+    public void close() {
+        context.close();
+    }
+}
