@@ -110,6 +110,8 @@
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
     <winemall.classes>classes</winemall.classes>
+    <!-- See the profile "bill-of-materials". -->
+    <cyclonedx.skip>true</cyclonedx.skip>
     <!-- "containers" (by -Pcontainers) runs the same tests on Testcontainers -->
     <winemall.test.backends>embedded</winemall.test.backends>
     <!-- Most of a test JVM's life is its start: it neither optimises nor verifies classes, and new ones and their code cause no full collection. -->
@@ -568,7 +570,6 @@
       <id>unchecked</id>
       <properties>
         <winemall.classes>classes-unchecked</winemall.classes>
-        <cyclonedx.skip>true</cyclonedx.skip>
       </properties>
       <build>
         <plugins>
@@ -599,6 +600,13 @@
       </build>
     </profile>
     <profile>
+      <!-- For the jars of images. It hashes each library eight times, which takes longer than compiling. -->
+      <id>bill-of-materials</id>
+      <properties>
+        <cyclonedx.skip>false</cyclonedx.skip>
+      </properties>
+    </profile>
+    <profile>
       <id>containers</id>
       <properties>
         <winemall.test.backends>containers</winemall.test.backends>
@@ -609,7 +617,6 @@
       <id>slow</id>
       <properties>
         <groups>slow &amp; !smoke &amp; !nightly &amp; !timing</groups>
-        <cyclonedx.skip>true</cyclonedx.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
@@ -618,7 +625,6 @@
       <id>nightly</id>
       <properties>
         <groups>nightly | timing</groups>
-        <cyclonedx.skip>true</cyclonedx.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
@@ -633,7 +639,6 @@
       <properties>
         <it.test>${it}</it.test>
         <groups>any() | none()</groups>
-        <cyclonedx.skip>true</cyclonedx.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
