@@ -45,6 +45,7 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
     private final KafkaProducer<String, byte[]> producer;
     private final KafkaConsumer<String, byte[]> consumer;
     private final List<ConsumerRecord<String, byte[]>> read = new ArrayList<>();
+    private final List<M> decoded = new ArrayList<>();
 
     private TestTopic(String name, Topic<M> topic) {
         var servers = Backends.get().kafkaServers();
@@ -54,7 +55,8 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
         this.producer = producer();
         this.consumer =
                 new KafkaConsumer<>(
-                        Map.of("bootstrap.servers", servers),
+                        // Requests for offsets, and closing, wait for the fetch that is under way.
+                        Map.of("bootstrap.servers", servers, "fetch.max.wait.ms", 100),
                         new StringDeserializer(),
                         new ByteArrayDeserializer());
         // A new topic's partitions are known a moment later.
@@ -146,7 +148,8 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
 
     /// All messages read so far.
     public List<M> messages() {
-        return records().stream().map(this::decode).toList();
+        records().stream().skip(decoded.size()).map(this::decode).forEach(decoded::add);
+        return List.copyOf(decoded);
     }
 
     /// All records read so far.
