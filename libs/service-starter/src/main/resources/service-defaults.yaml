@@ -33,6 +33,8 @@ spring:
     connect-retries-interval: 1s
   kafka:
     bootstrap-servers: ${winemall.kafka.servers:127.0.0.1:19092}
+    # By default each of a client's metrics is also an MBean. Micrometer reads them without JMX.
+    properties.metric.reporters: ""
     admin:
       auto-create: true
       operation-timeout: 5s

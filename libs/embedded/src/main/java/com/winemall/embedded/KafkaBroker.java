@@ -104,6 +104,7 @@ public final class KafkaBroker implements AutoCloseable {
                         Map.entry("share.coordinator.state.topic.replication.factor", "1"),
                         Map.entry("share.coordinator.state.topic.min.isr", "1"),
                         Map.entry("group.initial.rebalance.delay.ms", "0"),
+                        Map.entry("metric.reporters", ""),
                         // The defaults are for large machines.
                         Map.entry("num.network.threads", "2"),
                         Map.entry("num.io.threads", "4"),
