@@ -45,7 +45,7 @@ public final class PostgresServer implements AutoCloseable {
                             .setServerConfig("synchronous_commit", "on")
                             .setServerConfig("full_page_writes", "on")
                             .setServerConfig("max_connections", "200")
-                            .setServerConfig("shared_buffers", "128MB")
+                            .setServerConfig("shared_buffers", "64MB")
                             .setServerConfig("max_wal_size", "2GB")
                             .setServerConfig("checkpoint_timeout", "15min")
                             .start());

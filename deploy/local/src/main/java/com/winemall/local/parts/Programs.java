@@ -34,7 +34,7 @@ final class Programs {
                     "-XX:SweeperThreshold=70",
                     "-XX:+UseCompactObjectHeaders",
                     "-Xss512k",
-                    "-XX:TrimNativeHeapInterval=30000",
+                    "-XX:TrimNativeHeapInterval=5000",
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
                     "--enable-native-access=ALL-UNNAMED",
@@ -44,6 +44,14 @@ final class Programs {
     /// single JVM with all services needs the normal priority, or its code stays slow for minutes.
     private static final List<String> COMPILE_LATER =
             List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=5");
+
+    /// About twice the JVM's thresholds. Much code passes those during a start, and is hardly run
+    /// again.
+    private static final List<String> OPTIMISE_LESS =
+            List.of(
+                    "-XX:Tier4InvocationThreshold=10000",
+                    "-XX:Tier4MinInvocationThreshold=2000",
+                    "-XX:Tier4CompileThreshold=40000");
 
     /// For JVMs that do little: optimising their code would cost more CPU and memory than it saves.
     private static final String COMPILE_ONCE = "-XX:TieredStopAtLevel=1";
@@ -80,12 +88,14 @@ final class Programs {
         var whole = Stream.concat(Stream.of(java()), command.stream()).toList();
         var log = Redirect.appendTo(home.log(part).toFile());
         try {
-            var process =
+            var builder =
                     new ProcessBuilder(whole)
                             .directory(home.directory().toFile())
                             .redirectOutput(log)
-                            .redirectError(log)
-                            .start();
+                            .redirectError(log);
+            // By default glibc has eight arenas for each core, and each keeps freed memory.
+            builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
+            var process = builder.start();
             process.getOutputStream().close();
             return process.toHandle();
         } catch (IOException e) {
@@ -149,7 +159,14 @@ final class Programs {
     }
 
     private List<String> allInOneOptions() {
-        var options = options(heap(96, 288, 768), app(ALL_IN_ONE).classPath());
+        var options = options(heap(64, 256, 768), app(ALL_IN_ONE).classPath());
+        var directives = home.project().resolve("deploy/local/compiler-directives.json");
+        options.addAll(0, OPTIMISE_LESS);
+        options.addAll(
+                0,
+                List.of(
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:CompilerDirectivesFile=" + directives));
         // With fewer than four processors the JVM has one thread that optimises code. Under load it
         // would need five minutes for that of all services.
         if (Runtime.getRuntime().availableProcessors() < 4) {
@@ -159,11 +176,11 @@ final class Programs {
     }
 
     private static List<String> kafkaOptions() {
-        return options(heap(24, 88, 320), ownClassPath(), COMPILE_ONCE);
+        return options(heap(16, 64, 320), ownClassPath(), COMPILE_ONCE);
     }
 
     private List<String> simulatorsOptions() {
-        return options(heap(12, 40, 128), app(SIMULATORS).classPath(), COMPILE_ONCE);
+        return options(heap(8, 28, 128), app(SIMULATORS).classPath(), COMPILE_ONCE);
     }
 
     List<String> allInOneSettings() {
