@@ -41,6 +41,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -49,6 +50,7 @@ import org.assertj.core.data.Offset;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -974,6 +976,37 @@ class AdmissionServiceIT {
         changeFirstQuantity(pool, 1);
         compare.run();
         assertNoDrift(pool);
+    }
+
+    @Test
+    void pools_are_reconciled_also_after_the_clock_was_set_back(
+            @Autowired JdbcAdmissions stored, @Autowired PoolReconciler reconciler) {
+        var clock = new TestClock(Instant.now());
+        var rounds = new AtomicInteger();
+        var monitor =
+                new ConsistencyMonitor(audits, pools, clock, settings, new SimpleMeterRegistry()) {
+                    @Override
+                    void compare(
+                            List<PoolRow> unsettled, Map<UUID, RedisPool> inRedis, Set<UUID> late) {
+                        rounds.incrementAndGet();
+                        clock.advance(Duration.ofHours(-1));
+                    }
+                };
+        var worker =
+                new ReconcilerWorker(
+                        new DirtyPools(),
+                        rows,
+                        stored,
+                        scripts,
+                        reconciler,
+                        pools,
+                        monitor,
+                        clock,
+                        settings);
+
+        worker.start();
+        await().atMost(TIMEOUT).until(() -> rounds.get() > 1);
+        worker.stop();
     }
 
     @Test
