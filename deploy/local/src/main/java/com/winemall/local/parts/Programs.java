@@ -159,7 +159,7 @@ final class Programs {
     }
 
     private List<String> allInOneOptions() {
-        var options = options(heap(64, 256, 768), app(ALL_IN_ONE).classPath());
+        var options = options(heap(96, 288, 768), app(ALL_IN_ONE).classPath());
         var directives = home.project().resolve("deploy/local/compiler-directives.json");
         options.addAll(0, OPTIMISE_LESS);
         options.addAll(
@@ -176,11 +176,11 @@ final class Programs {
     }
 
     private static List<String> kafkaOptions() {
-        return options(heap(16, 64, 320), ownClassPath(), COMPILE_ONCE);
+        return options(heap(24, 72, 192), ownClassPath(), COMPILE_ONCE);
     }
 
     private List<String> simulatorsOptions() {
-        return options(heap(8, 28, 128), app(SIMULATORS).classPath(), COMPILE_ONCE);
+        return options(heap(12, 32, 128), app(SIMULATORS).classPath(), COMPILE_ONCE);
     }
 
     List<String> allInOneSettings() {
@@ -269,9 +269,15 @@ final class Programs {
     /// Sizes in megabytes. By itself the JVM would begin with a heap that fits the machine, not the
     /// program, and fill it with garbage.
     ///
-    /// @param young the part for new objects
+    /// @param young the part for new objects. Garbage that outlives it is not collected before the
+    ///   heap has grown to `max`, so a smaller one takes more memory, not less.
     private static List<String> heap(int young, int initial, int max) {
-        return List.of("-Xmn" + young + "m", "-Xms" + initial + "m", "-Xmx" + max + "m");
+        return List.of(
+                "-Xmn" + young + "m",
+                "-XX:SurvivorRatio=5",
+                "-XX:TargetSurvivorRatio=90",
+                "-Xms" + initial + "m",
+                "-Xmx" + max + "m");
     }
 
     private static List<String> options(List<String> heap, String classPath, String... more) {
