@@ -476,7 +476,8 @@
         <configuration>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial</arg>
+            <!-- Not "path": a module with tests only has no directory of classes. -->
+            <arg>-Xlint:all,-path,-processing,-serial</arg>
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
