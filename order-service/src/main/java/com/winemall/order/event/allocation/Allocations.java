@@ -2,6 +2,7 @@ package com.winemall.order.event.allocation;
 
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.seconds;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
@@ -320,10 +321,6 @@ class Allocations {
                 row.getBoolean("reminded"),
                 row.getLong("logged"),
                 instantOrNull(row, "due_at"));
-    }
-
-    private static @Nullable Long seconds(@Nullable Duration window) {
-        return window == null ? null : window.toSeconds();
     }
 
     private static Share share(ResultSet row, int number) throws SQLException {

@@ -2,6 +2,7 @@ package com.winemall.order.event.persistence;
 
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.seconds;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
@@ -68,7 +69,10 @@ class JdbcSaleEvents implements SaleEvents {
                                     "integer",
                                     it -> it.plan().arrivalsPerSecond()),
                             column("tiers", "jsonb", it -> json(it.plan().tiers())),
-                            column("payment_window_seconds", "bigint", it -> seconds(it.plan())),
+                            column(
+                                    "payment_window_seconds",
+                                    "bigint",
+                                    it -> seconds(it.plan().paymentWindow())),
                             column("status", "text", SaleEvent::status),
                             column("opens_at", "timestamptz", SaleEvent::opensAt),
                             column("allotments", "integer", SaleEvent::allotments),
@@ -100,10 +104,6 @@ class JdbcSaleEvents implements SaleEvents {
 
     private @Nullable Instant dueAt(SaleEvent event) {
         return earmarkAt(event) == null ? event.dueAt() : event.allotsAt(times);
-    }
-
-    private static @Nullable Long seconds(EventPlan plan) {
-        return plan.paymentWindow() == null ? null : plan.paymentWindow().toSeconds();
     }
 
     @Override
