@@ -41,6 +41,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -269,12 +270,12 @@ class PaymentIT {
 
     @Test
     void either_the_payment_or_the_deadline_wins() {
-        // Three for each millisecond around the deadline.
-        int count = 3 * 41;
+        int count = 300;
         var placed = atOnce(count, _ -> shop.placed());
         placed.forEach(order -> saga.send(Shop.completed(order, Shop.DISCOUNT, 0, WINDOW)));
-        await().untilAsserted(() -> assertThat(countOf("NOTPAYED")).isEqualTo(count));
-        var due = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.MILLIS);
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(countOf("NOTPAYED")).isEqualTo(count));
+        var due = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MILLIS);
         jdbc.sql(
                         """
                         update customer_order
@@ -336,8 +337,17 @@ class PaymentIT {
     }
 
     private void assertOneWins(OrderId order) {
-        var paying = inBackground(() -> customer.pay(order, "tok_ok"));
-        var cancelling = inBackground(() -> customer.post(order, "cancellation", "{}"));
+        var start = new Phaser(2);
+        var paying =
+                inBackground(() -> {
+                    start.arriveAndAwaitAdvance();
+                    return customer.pay(order, "tok_ok");
+                });
+        var cancelling =
+                inBackground(() -> {
+                    start.arriveAndAwaitAdvance();
+                    return customer.post(order, "cancellation", "{}");
+                });
 
         if (cancelling.join().status() == 202) {
             paying.join().expect(409);
