@@ -53,6 +53,17 @@ final class Programs {
                     "-XX:Tier4MinInvocationThreshold=2000",
                     "-XX:Tier4CompileThreshold=40000");
 
+    /// With the JVM's defaults, the optimising compiler has not caught up with seven services after
+    /// 30,000 orders on two cores. Smaller units are compiled several times sooner.
+    private static final List<String> INLINE_LESS =
+            List.of("-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=700");
+
+    /// For the heap and the compiled code. Only Linux has this option.
+    private static final List<String> HUGE_PAGES =
+            System.getProperty("os.name").equals("Linux")
+                    ? List.of("-XX:+UseTransparentHugePages")
+                    : List.of();
+
     /// For JVMs that do little: optimising their code would cost more CPU and memory than it saves.
     private static final String COMPILE_ONCE = "-XX:TieredStopAtLevel=1";
 
@@ -159,9 +170,11 @@ final class Programs {
     }
 
     private List<String> allInOneOptions() {
-        var options = options(heap(96, 288, 768), app(ALL_IN_ONE).classPath());
+        var options = options(heap(192, 448, 1280), app(ALL_IN_ONE).classPath());
         var directives = home.project().resolve("deploy/local/compiler-directives.json");
         options.addAll(0, OPTIMISE_LESS);
+        options.addAll(0, INLINE_LESS);
+        options.addAll(0, HUGE_PAGES);
         options.addAll(
                 0,
                 List.of(
