@@ -54,6 +54,7 @@
     <springdoc.version>3.1.1</springdoc.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <resilience4j.version>2.4.0</resilience4j.version>
+    <bucket4j.version>8.21.0</bucket4j.version>
     <uuid-creator.version>6.1.1</uuid-creator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-instrumentation.version>2.28.1-alpha</opentelemetry-instrumentation.version>

@@ -5825,6 +5825,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Tier"
+        unpaid:
+          type: integer
+          format: int64
         waiting:
           type: integer
           format: int64

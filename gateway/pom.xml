@@ -13,6 +13,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.bucket4j</groupId>
+      <artifactId>bucket4j_jdk17-core</artifactId>
+      <version>${bucket4j.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.winemall</groupId>
       <artifactId>tokens</artifactId>
     </dependency>

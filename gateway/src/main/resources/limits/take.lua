@@ -1,8 +1,7 @@
 -- For each of some requests, takes one token from all its buckets, or none. Returns for each the
--- microseconds to wait, 0 if they were taken, or -1 if the customer's account is closed.
+-- microseconds to wait, or 0 if they were taken.
 --
--- A bucket is stored as the time at which it will be full again; a full one needs no key. The bucket of a
--- closed account is CLOSED.
+-- A bucket is stored as the time at which it will be full again; a full one needs no key.
 -- KEYS  the buckets of all requests, sharing a hash tag
 -- ARGV  for each bucket: microseconds per token, and its size; then for each request its number of buckets
 local time = redis.call('TIME')
@@ -15,10 +14,7 @@ local function take(first, last)
     local interval = tonumber(ARGV[2 * i - 1])
     local burst = tonumber(ARGV[2 * i])
     local stored = redis.call('GET', KEYS[i])
-    if stored == 'CLOSED' then
-      return -1
-    end
-    full[i] = math.max(now, tonumber(stored or 0)) + interval
+    full[i] = math.max(now, tonumber(stored) or 0) + interval
     wait = math.max(wait, full[i] - interval * burst - now)
   end
   if wait > 0 then

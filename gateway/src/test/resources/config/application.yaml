@@ -7,5 +7,3 @@ winemall.merchant:
   email: shop@winemall.test
   business-number: 123-45-67890
   mail-order-number: 2026-Seoul-0001
-# It would ask the fake services every few seconds.
-winemall.rehearsal.entries: 0

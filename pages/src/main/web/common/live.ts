@@ -1,5 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
-import { isLoggedIn, refreshIfExpired } from "./session";
+import type { Order } from "./api";
+import { observe } from "./clock";
+import { away, isLoggedIn, refreshIfExpired } from "./session";
 
 /** A change of one of the customer's orders, queue positions or coupons. */
 export type Change = {
@@ -7,27 +9,55 @@ export type Change = {
   id: string;
   status: string;
   position?: number;
+  order?: Order;
 };
+
+/** The response to an entry that was sent on the connection. */
+export type Answer = { status: number; retryAfter?: number; body: unknown };
+
+type Frame =
+  | Change
+  | ({ type: "answer"; id: number } & Answer)
+  | { type: "resource"; path: string; body?: unknown }
+  | { type: "watching"; now: number }
+  | { type: "resync" };
 
 /** Called without a change if any may have been missed. */
 type Listener = (change?: Change) => void;
 
+/** Gets each new state of an answer, or nothing when the page has to ask for it again. */
+type Watcher = { path: string; take: (body?: unknown) => void };
+
 const RETRY_MAX = 10_000;
 
+/** After this time the connection is taken to be dead, and the entry is sent as a request. */
+const ANSWER_TIMEOUT = 20_000;
+
 const listeners = new Set<Listener>();
+const watchers = new Set<Watcher>();
+const awaited = new Map<number, (answer?: Answer) => void>();
 let socket: WebSocket | undefined;
 let retries = 0;
 let timer = 0;
+let watchTimer = 0;
+let watchSent = 0;
+let lastId = 0;
 
-/** Calls back for each change, and at intervals while there is no connection. Hidden pages do not
- * connect. */
+/** The last state of each order that was pushed on this connection, which may be before the answer
+ * that names it. An order that the connection has placed is in it from the start, without a state. */
+export const pushedOrders = new Map<string, Order | undefined>();
+
+export const isConnected = () => socket?.readyState === WebSocket.OPEN;
+
+/** Connects the page, and calls back for each change, and at intervals while there is no connection.
+ * Hidden pages do not connect, and visitors who are not logged in only if they watch something. */
 export function useChanges(listener: Listener) {
   const latest = useRef(listener);
   latest.current = listener;
   useEffect(() => {
     const call: Listener = (change) => latest.current(change);
     listeners.add(call);
-    connect();
+    void connect();
     return () => {
       listeners.delete(call);
       if (listeners.size === 0) disconnect();
@@ -35,23 +65,84 @@ export function useChanges(listener: Listener) {
   }, []);
 }
 
+/** Has the gateway push an answer of the API while the page is connected.
+ * @returns a function that ends this */
+export function watch(watcher: Watcher) {
+  watchers.add(watcher);
+  sendWatched();
+  return () => {
+    watchers.delete(watcher);
+    sendWatched();
+  };
+}
+
+/** A moment later, so that the watchers of one page share a frame. */
+function sendWatched() {
+  clearTimeout(watchTimer);
+  watchTimer = setTimeout(() => {
+    watchSent = Date.now();
+    send({ type: "watch", paths: [...watchers].map(({ path }) => path) });
+  });
+}
+
+/** Sends an entry or a claim on the connection.
+ * @returns undefined if there is no connection, or it is lost before the answer */
+export function enter(request: object) {
+  return new Promise<Answer | undefined>((resolve) => {
+    if (!isConnected()) return resolve(undefined);
+    awaited.set(++lastId, resolve);
+    send({ type: "enter", id: lastId, ...request });
+    setTimeout(resolve, ANSWER_TIMEOUT);
+  });
+}
+
+const send = (frame: object) => isConnected() && socket!.send(JSON.stringify(frame));
+
 const tell: Listener = (change) => listeners.forEach((listener) => listener(change));
 
-function connect() {
-  if (socket || document.hidden || listeners.size === 0 || !isLoggedIn()) return;
+function receive(frame: Frame) {
+  switch (frame.type) {
+    case "answer": {
+      if (frame.status < 500) away.set(false);
+      const { orderId } = frame.body as { orderId?: string };
+      if (frame.status === 201 && orderId) pushedOrders.set(orderId, pushedOrders.get(orderId));
+      return awaited.get(frame.id)?.(frame);
+    }
+    case "resource":
+      away.set(false);
+      return watchers.forEach(({ path, take }) => path === frame.path && take(frame.body));
+    case "watching":
+      return observe(frame.now, watchSent, Date.now());
+    case "resync":
+      pushedOrders.clear();
+      // All pages get this frame at once.
+      return setTimeout(tell, (Math.random() * RETRY_MAX) / 2);
+    default:
+      if (frame.order) pushedOrders.set(frame.id, frame.order);
+      return tell(frame);
+  }
+}
+
+async function connect() {
+  // Without an answer the connection is refused, and tried again.
+  await refreshIfExpired().catch(() => {});
+  const isMember = isLoggedIn();
+  if (socket || document.hidden || !listeners.size || !(isMember || watchers.size)) return;
   clearTimeout(timer);
-  const opened = (socket = new WebSocket("/api/orders/live"));
-  opened.onopen = () => (retries = 0);
-  opened.onmessage = ({ data }) => tell(JSON.parse(data));
+  const opened = (socket = new WebSocket(isMember ? "/api/orders/live" : "/api/live"));
+  opened.onopen = () => {
+    retries = 0;
+    sendWatched();
+  };
+  opened.onmessage = ({ data }) => receive(JSON.parse(data));
   opened.onclose = () => {
     if (socket !== opened) return;
-    socket = undefined;
+    disconnect();
     // Random, so that pages do not reconnect all at once after a restart.
-    const wait = (0.5 + Math.random() / 2) * Math.min(RETRY_MAX, 1000 * 2 ** retries++);
-    timer = setTimeout(async () => {
+    const wait = (0.25 + Math.random() * 0.75) * Math.min(RETRY_MAX, 2000 * 2 ** retries++);
+    timer = setTimeout(() => {
       tell();
-      await refreshIfExpired().catch(() => {});
-      connect();
+      void connect();
     }, wait);
   };
 }
@@ -63,6 +154,10 @@ function disconnect() {
   // The browser reports an error if a connection is closed before it is open.
   if (closing?.readyState === WebSocket.CONNECTING) closing.onopen = () => closing.close();
   else closing?.close();
+  awaited.forEach((resolve) => resolve());
+  awaited.clear();
+  pushedOrders.clear();
+  watchers.forEach(({ take }) => take());
 }
 
 /** Changes may have been missed, and the browser may not have noticed that a connection broke. */
@@ -70,8 +165,10 @@ function reconnect() {
   disconnect();
   if (document.hidden) return;
   tell();
-  connect();
+  void connect();
 }
 
 document.addEventListener("visibilitychange", reconnect);
 addEventListener("online", reconnect);
+// Another window has logged in or out, and the connection has the earlier login.
+addEventListener("storage", ({ key }) => key === "member" && reconnect());

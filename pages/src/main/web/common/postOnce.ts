@@ -1,35 +1,56 @@
-import { Away, call, Refused } from "./session";
+import { enter } from "./live";
+import { Away, call, failureOf, Refused, type Problem } from "./session";
 
 const ATTEMPTS = 4;
 
 /** Sends a request that must have one effect, even if it is clicked, repeated or reloaded. Until
  * there is an answer, the same request uses the same idempotency key. */
-export async function postOnce<T>(
-  path: string,
-  body: unknown,
-  headers: Record<string, string> = {},
-): Promise<T> {
+export const postOnce = <T>(path: string, body: unknown, headers: Record<string, string> = {}) =>
+  once(path, body, (key) => post<T>(path, body, key, headers));
+
+/** Like [postOnce], for an entry to a release or the claim of a coupon. It travels on the page's
+ * connection if there is one.
+ * @param ticket from the waiting room */
+export const enterOnce = <T>(path: string, body: object, ticket?: string) =>
+  once(path, body, async (key) => {
+    const answer = await enter({ path, ...body, key, ticket });
+    // The connection has the token with which it was opened. A request gets a newer one if it helps.
+    if (!answer || answer.status === 401 || answer.status === 403) {
+      return post<T>(path, body, key, ticket ? { "Queue-Ticket": ticket } : {});
+    }
+    if (answer.status < 400) return answer.body as T;
+    throw failureOf(answer.body as Problem, answer.retryAfter);
+  });
+
+const post = <T>(path: string, body: unknown, key: string, headers: Record<string, string>) =>
+  call<T>("POST", path, { body, headers: { "Idempotency-Key": key, ...headers } });
+
+async function once<T>(path: string, body: unknown, send: (key: string) => Promise<T>): Promise<T> {
   const name = `once:${path}`;
   const content = JSON.stringify(body);
   const [keptContent, keptKey] = JSON.parse(localStorage.getItem(name) ?? "[]") as string[];
   const key = keptKey && keptContent === content ? keptKey : freshKey();
   localStorage.setItem(name, JSON.stringify([content, key]));
+  try {
+    const answer = await repeatWhileAway(() => send(key));
+    localStorage.removeItem(name);
+    return answer;
+  } catch (error) {
+    if (error instanceof Refused) localStorage.removeItem(name);
+    throw error;
+  }
+}
 
+/** Repeats a request a few times while it has no answer, and obeys `Retry-After`. */
+export async function repeatWhileAway<T>(send: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
-      const answer = await call<T>("POST", path, {
-        body,
-        headers: { "Idempotency-Key": key, ...headers },
-      });
-      localStorage.removeItem(name);
-      return answer;
+      return await send();
     } catch (error) {
-      if (error instanceof Refused && error.problem.code !== "REQUEST_IN_PROGRESS") {
-        localStorage.removeItem(name);
-        throw error;
-      }
+      if (error instanceof Refused && error.problem.code !== "REQUEST_IN_PROGRESS") throw error;
       if (attempt === ATTEMPTS) throw new Away();
-      await new Promise((resolve) => setTimeout(resolve, 1000 * attempt));
+      const seconds = Math.max(attempt, (error as Away).retryAfter ?? 0);
+      await new Promise((resolve) => setTimeout(resolve, 1000 * seconds));
     }
   }
 }

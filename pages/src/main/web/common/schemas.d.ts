@@ -299,6 +299,7 @@ export interface components {
             startsAt: string;
             status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
             tiers?: components["schemas"]["Tier"][];
+            unpaid?: number;
             waiting: number;
             waitingLine: boolean;
         };

@@ -22,10 +22,19 @@ export class Refused extends Error {
   constructor(readonly problem: Problem) {
     super(`${problem.status} ${problem.code}`);
   }
+
+  get retryAfter() {
+    return this.problem.retryAfter;
+  }
 }
 
 /** There was no answer, or the service was unavailable: the same request may succeed later. */
-export class Away extends Error {}
+export class Away extends Error {
+  /** @param retryAfter seconds, from `Retry-After` */
+  constructor(readonly retryAfter?: number) {
+    super();
+  }
+}
 
 /** Whether the shop or the connection was down at the last request. */
 export const away = createStore(false);
@@ -115,12 +124,16 @@ async function callForFile(method: string, path: string, options: Call): Promise
   const problem: Problem = isProblem
     ? JSON.parse(await body.text())
     : { status: response.status, code: "" };
-  if (problem.code === "SERVICE_UNAVAILABLE" || (response.status >= 502 && !isProblem)) {
+  throw failureOf(problem, Number(response.headers.get("Retry-After")));
+}
+
+/** The error to throw for a problem. It has no code if a proxy has answered instead of the shop. */
+export function failureOf(problem: Problem, retryAfter?: number) {
+  if (problem.code === "SERVICE_UNAVAILABLE" || (problem.status >= 502 && !problem.code)) {
     away.set(true);
-    throw new Away();
+    return new Away(retryAfter);
   }
-  const retryAfter = Number(response.headers.get("Retry-After"));
-  throw new Refused({ ...problem, ...(retryAfter && { retryAfter }) });
+  return new Refused({ ...problem, ...(retryAfter && { retryAfter }) });
 }
 
 const JSON_BODY = { "Content-Type": "application/json" };

@@ -1,5 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Away, get, Refused, type Problem } from "./session";
+import { watch } from "./live";
+import { preloaded } from "./preloaded";
+import { Away, call, Refused, type Problem } from "./session";
 
 export type Loaded<T> = {
   data: T | undefined;
@@ -17,20 +19,28 @@ export const forgetAnswers = () => answers.clear();
 
 const RETRY = { first: 1000, max: 10_000 };
 
+/** An overloaded gateway refuses requests with this header first (RFC 9218). */
+const POLL = { Priority: "u=7" };
+
+/** Refusals that say that the data is gone, or not for this visitor. */
+const FINAL = [401, 403, 404, 410];
+
 /**
- * Loads an answer of the API. Loads it again when `path` changes, when the page becomes visible,
- * and while the shop is down.
+ * Loads an answer of the API, unless it came with the document. Loads it again when `path` changes,
+ * when the page becomes visible, and while the shop is down.
  *
  * @param pace returns the milliseconds until the next request, if any
+ * @param isWatched whether a connected page has the answer pushed, instead of asking at that pace
  */
 export function useLoaded<T>(
   path: string | undefined,
   pace: (data: T) => number | undefined = () => undefined,
+  isWatched = false,
 ): Loaded<T> {
   const latestPace = useRef(pace);
   latestPace.current = pace;
   const [loaded, setLoaded] = useState<Omit<Loaded<T>, "reload">>({
-    data: answers.get(path ?? "") as T | undefined,
+    data: (answers.get(path ?? "") as T | undefined) ?? preloaded(path),
     problem: undefined,
     isAway: false,
   });
@@ -39,41 +49,63 @@ export function useLoaded<T>(
   useEffect(() => {
     if (!path) return;
     let isCurrent = true;
+    let isPushed = false;
+    let known = preloaded<T>(path);
+    let pushes = 0;
     let timer = 0;
     let retry = RETRY.first;
 
-    const load = async () => {
+    // Random, so that thousands of open pages do not send their requests at the same moment.
+    const loadAfter = (wait: number | undefined, atLeast = 0) => {
       clearTimeout(timer);
-      let next: number | undefined;
+      if (!wait || !isCurrent || isPushed) return;
+      const poll = () => document.hidden || load(known ? POLL : {});
+      timer = setTimeout(poll, atLeast + wait * (0.75 + Math.random() / 2));
+    };
+    const take = (data: T) => {
+      answers.set(path, (known = data));
+      if (isCurrent) setLoaded({ data, problem: undefined, isAway: false });
+      retry = RETRY.first;
+      loadAfter(latestPace.current(data));
+    };
+    const load = async (headers = {}) => {
+      clearTimeout(timer);
+      const pushesBefore = pushes;
       try {
-        const data = await get<T>(path);
-        answers.set(path, data);
-        if (isCurrent) setLoaded({ data, problem: undefined, isAway: false });
-        next = latestPace.current(data);
-        retry = RETRY.first;
+        const data = await call<T>("GET", path, { headers });
+        // What was pushed meanwhile may be newer, and is not pushed again.
+        if (pushes === pushesBefore) take(data);
       } catch (error) {
-        if (error instanceof Refused) {
-          if (isCurrent) setLoaded({ data: undefined, problem: error.problem, isAway: false });
-        } else if (error instanceof Away) {
-          if (isCurrent) setLoaded((before) => ({ ...before, isAway: true }));
-          next = retry;
-          retry = Math.min(2 * retry, RETRY.max);
+        if (!(error instanceof Refused || error instanceof Away)) throw error;
+        const problem = error instanceof Refused ? error.problem : undefined;
+        if (problem && (FINAL.includes(problem.status) || !(known || problem.retryAfter))) {
+          if (isCurrent) setLoaded({ data: undefined, problem, isAway: false });
         } else {
-          throw error;
+          if (isCurrent) setLoaded((before) => ({ ...before, isAway: true }));
+          loadAfter(retry, 1000 * (error.retryAfter ?? 0));
+          retry = Math.min(2 * retry, RETRY.max);
         }
       }
-      // Random, so that thousands of open pages do not send their requests at the same moment.
-      if (next && isCurrent) timer = setTimeout(loadIfSeen, next * (0.75 + Math.random() / 2));
     };
     const loadIfSeen = () => void (document.hidden || load());
+    const takePushed = (body: unknown) => {
+      const wasPushed = isPushed;
+      isPushed = body !== undefined;
+      pushes += Number(isPushed);
+      if (isPushed) take(body as T);
+      else if (wasPushed) loadAfter(latestPace.current(known!));
+    };
 
-    void load();
-    setReload(() => load);
+    if (known) take((answers.get(path) as T | undefined) ?? known);
+    else void load();
+    setReload(() => () => load());
+    const unwatch = isWatched ? watch({ path, take: takePushed }) : undefined;
     document.addEventListener("visibilitychange", loadIfSeen);
     addEventListener("online", loadIfSeen);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
+      unwatch?.();
       document.removeEventListener("visibilitychange", loadIfSeen);
       removeEventListener("online", loadIfSeen);
     };

@@ -1,11 +1,13 @@
 import { useState } from "preact/hooks";
+import { messages } from "../../messages";
 import { accountTexts } from "../../messages/account";
 import { orderTexts } from "../../messages/orders";
 import type { Campaign, Claim, Coupon, Discount, PageOf } from "../../common/api";
 import { now } from "../../common/clock";
-import { isInWon, money, number, smallestUnit } from "../../common/format";
-import { useChanges } from "../../common/live";
-import { postOnce } from "../../common/postOnce";
+import { isInWon, money, number, smallestUnit, time } from "../../common/format";
+import { useSecondsLeft } from "../../common/Countdown";
+import { isConnected, useChanges } from "../../common/live";
+import { enterOnce } from "../../common/postOnce";
 import { useLoaded } from "../../common/useLoaded";
 import { Failure } from "../../common/Failure";
 import { LeaveQueue } from "../LeaveQueue";
@@ -14,22 +16,31 @@ import { mayHavePlace, rememberPlace } from "../places";
 import { useAction } from "../../common/useAction";
 import { AccountPage } from "./AccountPage";
 
+/** A campaign is shown this long before it begins, so that its crowd can wait for it. */
+const SHOWN_AHEAD = 3_600_000;
+
 /** The customer's coupons, and campaigns with further ones. */
 export function CouponsPage() {
   const coupons = useLoaded<PageOf<Coupon>>("/api/coupons?size=100");
-  const campaigns = useLoaded<PageOf<Campaign>>("/api/coupon-campaigns?size=100");
-  useChanges((change) => void (change?.type !== "order" && coupons.reload()));
+  const campaigns = useLoaded<PageOf<Campaign>>("/api/coupon-campaigns?size=100", undefined, true);
+  const [claimed, setClaimed] = useState<Coupon[]>([]);
+  useChanges((change) => {
+    const isKnown = claimed.some(({ campaignId }) => campaignId === change?.id);
+    if (!change || (change.type === "coupon" && !isKnown)) void coupons.reload();
+  });
   if (!coupons.data) return <Unloaded loaded={coupons} />;
   if (!campaigns.data) return <Unloaded loaded={campaigns} />;
 
   const text = accountTexts.coupons;
-  const own = coupons.data.content.toSorted((a, b) => Number(a.used) - Number(b.used));
+  const listed = coupons.data.content;
+  const unlisted = claimed.filter(({ code }) => !listed.some((it) => it.code === code));
+  const own = [...unlisted, ...listed].toSorted((a, b) => Number(a.used) - Number(b.used));
   const offered = campaigns.data.content.filter(
     ({ id, validFrom, validUntil, closedAt }) =>
       !closedAt &&
       !own.some(({ campaignId }) => campaignId === id) &&
       now() < Date.parse(validUntil) &&
-      (!validFrom || Date.parse(validFrom) <= now()),
+      (!validFrom || Date.parse(validFrom) <= now() + SHOWN_AHEAD),
   );
   const nameOf = (id: string) =>
     campaigns.data?.content.find((campaign) => campaign.id === id)?.name;
@@ -42,6 +53,12 @@ export function CouponsPage() {
             key={campaign.id}
             campaign={campaign}
             reload={() => Promise.all([coupons.reload(), campaigns.reload()])}
+            onCoupon={(code) =>
+              setClaimed((before) => [
+                ...before,
+                { ...campaign, campaignId: campaign.id, code, used: false },
+              ])
+            }
           />
         ))}
         {own.map((coupon) => (
@@ -52,9 +69,17 @@ export function CouponsPage() {
   );
 }
 
-function Offer({ campaign, reload }: { campaign: Campaign; reload: () => Promise<unknown> }) {
+type OfferProps = {
+  campaign: Campaign;
+  reload: () => Promise<unknown>;
+  onCoupon: (code: string) => void;
+};
+
+function Offer({ campaign, reload, onCoupon }: OfferProps) {
   const path = `/api/coupon-campaigns/${campaign.id}/claims`;
-  const claim = useLoaded<Claim>(mayHavePlace(campaign.id) ? `${path}/me` : undefined);
+  const isEarly = useSecondsLeft(campaign.validFrom) > 0;
+  const [isBack, setBack] = useState(mayHavePlace(campaign.id));
+  const claim = useLoaded<Claim>(isBack ? `${path}/me` : undefined);
   /** Null once the customer has left the queue. */
   const [answer, setClaim] = useState<Claim | null>();
   const current = answer === undefined ? claim.data : answer;
@@ -62,6 +87,7 @@ function Offer({ campaign, reload }: { campaign: Campaign; reload: () => Promise
   useChanges((change) => {
     if (!change) {
       setClaim(undefined);
+      setBack(mayHavePlace(campaign.id));
       void claim.reload();
     }
     if (change?.id !== campaign.id) return;
@@ -72,8 +98,10 @@ function Offer({ campaign, reload }: { campaign: Campaign; reload: () => Promise
   const take = () =>
     run(async () => {
       rememberPlace(campaign.id);
-      setClaim(await postOnce<Claim>(path, {}));
-      await reload();
+      const answer = await enterOnce<Claim>(path, {});
+      setClaim(answer);
+      if (answer.outcome === "ASSIGNED") onCoupon(answer.couponCode);
+      if (!isConnected()) await reload();
     });
   return (
     <li class="coupon">
@@ -94,6 +122,10 @@ function Offer({ campaign, reload }: { campaign: Campaign; reload: () => Promise
             }}
           />
         </div>
+      ) : isEarly ? (
+        <button class="button primary" type="button" aria-disabled="true">
+          {messages.release.opensAt(time(campaign.validFrom!))}
+        </button>
       ) : (
         <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
           {campaign.remaining > 0 ? text.take : text.joinLine(campaign.waiting + 1)}

@@ -6,6 +6,7 @@ import { go } from "../../common/router";
 import { call } from "../../common/session";
 import { shop } from "../../common/shop";
 import { Failure } from "../../common/Failure";
+import { repeatWhileAway } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { fulfilmentIn } from "../useFulfilmentChoice";
 
@@ -24,9 +25,12 @@ export function PayButton({ order, total, form }: Props) {
     const fulfilment = fulfilmentIn(form.current);
     return run(async () => {
       const path = `/api/orders/${order.id}`;
-      if (fulfilment) await call("PUT", `${path}/fulfilment`, { body: fulfilment });
+      // All winners of a release press this button within seconds.
+      if (fulfilment)
+        await repeatWhileAway(() => call("PUT", `${path}/fulfilment`, { body: fulfilment }));
       const body = { termsVersion: shop.terms };
-      go((await call<PaymentSession>("POST", `${path}/payment-sessions`, { body })).url);
+      const start = () => call<PaymentSession>("POST", `${path}/payment-sessions`, { body });
+      go((await repeatWhileAway(start)).url);
     });
   };
   return (

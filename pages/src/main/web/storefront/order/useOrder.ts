@@ -1,46 +1,67 @@
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Order, OrderStatus, Refund, TimelineEntry } from "../../common/api";
-import { useChanges } from "../../common/live";
+import { isConnected, pushedOrders, useChanges } from "../../common/live";
 import { useLoaded } from "../../common/useLoaded";
 
 const SOON = 2000;
-const RUSH_PACE = 10_000;
-const REFUND_PACE = 10_000;
+const SLOW_PACE = 10_000;
+const ENDED: OrderStatus[] = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
 const NEVER_PAID: OrderStatus[] = ["PENDING", "RESERVED", "NOTPAYED", "PAYING", "STOCK_OUT"];
 
-/** An order, its timeline and its refunds, updated with each change. */
+/**
+ * An order, its timeline and its refunds. A connected page has each change of the order pushed.
+ *
+ * @param isOfRelease on the page of a release, which shows no timeline before the order has ended.
+ *   A thousand winners do not ask for their orders at once, but wait until they are pushed.
+ */
 export function useOrder(id: string, isOfRelease = false) {
-  const loaded = useLoaded<Order>(`/api/orders/${id}`);
-  const status = loaded.data?.status;
-  // The saga of such an order, which has the timeline, starts when the crowd has its answers.
-  const isInRush = loaded.data ? status === "PENDING" && !!loaded.data.eventId : isOfRelease;
-  const timeline = useLoaded<TimelineEntry[]>(isInRush ? undefined : `/api/orders/${id}/timeline`);
+  const [waitsForPush, setWaitsForPush] = useState(isOfRelease && pushedOrders.has(id));
+  const [pushed, take] = useState(pushedOrders.get(id));
+  const asked = useLoaded<Order>(waitsForPush ? undefined : `/api/orders/${id}`);
+  const order = newer(asked.data, pushed);
+  const status = order?.status;
+  const timeline = useLoaded<TimelineEntry[]>(
+    !isOfRelease || ENDED.includes(status!) ? `/api/orders/${id}/timeline` : undefined,
+  );
   const refunds = useLoaded<Refund[]>(
     status && !NEVER_PAID.includes(status) ? `/api/orders/${id}/refunds?all=true` : undefined,
-    (all) => (all.some((refund) => refund.status === "PENDING") ? REFUND_PACE : undefined),
+    (all) => (all.some((refund) => refund.status === "PENDING") ? SLOW_PACE : undefined),
   );
-  const reload = () => Promise.all([loaded.reload(), timeline.reload(), refunds.reload()]);
+  const reload = () => {
+    setWaitsForPush(false);
+    return Promise.all([asked.reload(), timeline.reload(), refunds.reload()]);
+  };
 
+  // The order may have been pushed between the first rendering and this effect.
+  useEffect(() => take(pushedOrders.get(id)), [id]);
   useChanges((change) => {
     const isOther = change && change.id !== id;
     const isKnown = change?.type === "order" && change.status === status;
-    if (!isOther && !isKnown) void reload();
+    if (isOther) return;
+    if (change?.order) take(change.order);
+    else if (!isKnown) void reload();
   });
 
-  // The saga usually decides within a moment, and the notification may get lost.
-  const isUnderWay = status === "PENDING" || status === "PAYING";
-  const pace = isInRush ? RUSH_PACE : SOON;
+  // The saga usually decides within a moment. A connection may be dead without the browser knowing.
+  const isUnderWay = status === "PENDING" || status === "PAYING" || (waitsForPush && !status);
+  const pace = isConnected() || isOfRelease ? SLOW_PACE : SOON;
   useEffect(() => {
     if (!isUnderWay) return;
     const timer = setInterval(reload, pace);
     return () => clearInterval(timer);
-  }, [isUnderWay, pace]);
+  }, [isUnderWay, pace, asked.reload]);
 
-  // Another service has the timeline, and may get the new status a moment later.
+  // Another service has the timeline, and may get a change a moment later.
   useEffect(() => {
     const timer = setTimeout(() => void Promise.all([timeline.reload(), refunds.reload()]), SOON);
     return () => clearTimeout(timer);
-  }, [status, refunds.reload]);
+  }, [status, order?.updatedAt, timeline.reload, refunds.reload]);
 
+  const loaded = { ...asked, data: order };
   return { loaded, entries: timeline.data ?? [], refunds: refunds.data ?? [], reload };
 }
+
+const newer = (asked?: Order, pushed?: Order) =>
+  pushed && !(asked && Date.parse(asked.updatedAt) >= Date.parse(pushed.updatedAt))
+    ? pushed
+    : asked;

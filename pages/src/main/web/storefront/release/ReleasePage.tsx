@@ -13,8 +13,7 @@ import { Aftermath } from "./Aftermath";
 import { openingOf } from "./openingOf";
 import { ReleaseStatus } from "./ReleaseStatus";
 
-/** Pages that only watch must not slow down those who enter. The gateway caches these answers for a
- * second, so they cost the services little. */
+/** A connected page has the event pushed. This is how often the others ask for it. */
 function pace(event: SaleEvent) {
   if (event.status === "CLOSED") return undefined;
   return Date.parse(openingOf(event)) - now() > 60_000 ? 30_000 : 5_000;
@@ -22,7 +21,7 @@ function pace(event: SaleEvent) {
 
 /** A sale event: before, while it is open, and afterwards. */
 export function ReleasePage({ id }: { id: string }) {
-  const loaded = useLoaded<SaleEvent>(`/api/events/${id}`, pace);
+  const loaded = useLoaded<SaleEvent>(`/api/events/${id}`, pace, true);
   const event = loaded.data;
   const product = useLoaded<Wine>(event && `/api/products/${event.productId}`);
   const wine = product.data;

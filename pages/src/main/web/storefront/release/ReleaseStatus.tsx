@@ -1,10 +1,10 @@
+import { useMemo } from "preact/hooks";
 import { messages } from "../../messages";
-import type { Entry, SaleEvent, Statistics, Wine } from "../../common/api";
+import type { Entry, SaleEvent, Wine } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { duration, longDay, ordinalEnding, secondsOf, time, money } from "../../common/format";
 import { isLoggedIn } from "../../common/session";
 import { Tally } from "../../common/Tally";
-import { useLoaded } from "../../common/useLoaded";
 import { Failure } from "../../common/Failure";
 import { logInFirst, member } from "../../common/member";
 import { LeaveQueue } from "../LeaveQueue";
@@ -21,13 +21,15 @@ type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
 
 /** The status of the event and of the customer's entry, with the button to enter. */
 export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
-  const { entry, enter, reload, isBusy, problem } = useEntry(event, reloadEvent);
+  const { entry, isNew, enter, reload, isBusy, problem } = useEntry(event, reloadEvent);
   const opensAt = openingOf(event);
   const secondsLeft = useSecondsLeft(opensAt);
   const price = event.price ?? wine.price;
   const total = price + useDeliveryCost(price);
   const text = messages.release;
-
+  // The answer to an entry is often ahead of the event's state, until the next one arrives.
+  const refusedAt = useMemo(() => event, [problem]);
+  const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
   if (event.calledOff) {
     return (
       <StatusPanel title={text.calledOff} settled>
@@ -42,7 +44,7 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
     return (
       <>
         <Admitted entry={entry} />
-        <Wish event={event.id} />
+        <Wish event={event.id} isNew={isNew} />
       </>
     );
   }
@@ -59,10 +61,10 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   if (event.status === "PAUSED") return <UnderWay {...text.paused} />;
 
   const take = () => (isLoggedIn() ? void enter() : logInFirst());
-  if (event.status === "SOLD_OUT") {
+  if (event.status === "SOLD_OUT" || isJustSoldOut) {
     return (
       <StatusPanel title={text.soldOut(event.quantity)} settled>
-        <Unpaid event={event} />
+        {!isJustSoldOut && <Unpaid event={event} />}
         <Failure of={problem} />
         <div class="row">
           {event.waitingLine && (
@@ -164,12 +166,8 @@ function InQueue({ event, position, reload }: InQueueProps) {
 }
 
 /** The number of bottles that may become available again. */
-function Unpaid({ event }: { event: SaleEvent }) {
-  const { data } = useLoaded<Statistics>(`/api/events/${event.id}/statistics`, () => 10_000);
-  if (!data) return null;
-  const unpaid = Math.max(0, event.quantity - event.remaining - data.paid);
-  return <p>{messages.release.unpaid(unpaid)}</p>;
-}
+const Unpaid = ({ event: { unpaid } }: { event: SaleEvent }) =>
+  unpaid === undefined ? null : <p>{messages.release.unpaid(unpaid)}</p>;
 
 function Admitted({ entry }: { entry: Extract<Entry, { outcome: "ADMITTED" }> }) {
   const { loaded, entries, reload } = useOrder(entry.orderId, true);

@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { messages } from "../../messages";
 import type { OwnWish } from "../../common/api";
 import { Change } from "../../common/Change";
@@ -7,10 +8,20 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 
+type Props = {
+  event: string;
+  detail?: string;
+  /** Whether the customer has just entered for the first time, and so cannot have a wish yet. */
+  isNew?: boolean;
+};
+
 /** How many more bottles the customer would like. Staff grant them after the release. */
-export function Wish({ event, detail }: { event: string; detail?: string }) {
+export function Wish({ event, detail, isNew }: Props) {
   const path = `/api/events/${event}/wishes/me`;
-  const { data: wish, reload } = useLoaded<OwnWish>(path);
+  const [mayExist, setMayExist] = useState(!isNew);
+  const loaded = useLoaded<OwnWish>(mayExist ? path : undefined);
+  const wish: OwnWish | undefined = loaded.data ?? (isNew ? { quantity: 0 } : undefined);
+  const reload = async () => (mayExist ? loaded.reload() : setMayExist(true));
   const { isBusy, problem, run } = useAction();
   const text = messages.release.wish;
   if (!wish) return null;

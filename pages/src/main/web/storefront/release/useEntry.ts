@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Entry, SaleEvent } from "../../common/api";
 import { now } from "../../common/clock";
-import { useChanges } from "../../common/live";
-import { postOnce } from "../../common/postOnce";
+import { isConnected, useChanges } from "../../common/live";
+import { enterOnce } from "../../common/postOnce";
 import { call, isLoggedIn, Refused } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { mayHavePlace, rememberPlace } from "../places";
@@ -19,7 +19,7 @@ const POSITION_PACE = 20_000;
 /** The customer's entry in a sale event, and the function that enters. */
 export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
   const path = `/api/events/${event.id}/entries`;
-  const [isBack] = useState(isLoggedIn() && mayHavePlace(event.id));
+  const [isBack, setBack] = useState(isLoggedIn() && mayHavePlace(event.id));
   const before = useLoaded<Entry>(isBack ? `${path}/me` : undefined);
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
@@ -38,13 +38,14 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
   const enter = () =>
     run(async () => {
       rememberPlace(event.id);
-      const ticket = entry?.outcome === "QUEUED" ? { "Queue-Ticket": entry.ticket } : undefined;
+      const ticket = entry?.outcome === "QUEUED" ? entry.ticket : undefined;
       for (;;) {
         try {
-          return setEntered(await postOnce<Entry>(path, { quantity: 1 }, ticket));
+          return setEntered(await enterOnce<Entry>(path, { quantity: 1 }, ticket));
         } catch (error) {
           const code = error instanceof Refused ? error.problem.code : undefined;
           if (code === "ALREADY_ENTERED") {
+            setBack(true);
             return setEntered(await call<Entry>("GET", `${path}/me`));
           }
           const openings = [event, ...(event.tiers ?? [])].map((it) =>
@@ -52,7 +53,7 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
           );
           const isOpening = openings.some((at) => Math.abs(now() - at) < OPENS_WITHIN);
           if (code !== "EVENT_NOT_OPEN" || !isOpening) {
-            void reloadEvent();
+            if (!isConnected()) void reloadEvent();
             throw error;
           }
           await new Promise((resolve) => setTimeout(resolve, 250 + Math.random() * 250));
@@ -85,5 +86,5 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
 
   const reload = () => Promise.all([find(), reloadEvent()]);
 
-  return { entry, enter, reload, isBusy, problem };
+  return { entry, isNew: !isBack, enter, reload, isBusy, problem };
 }

@@ -29,6 +29,9 @@ public class CouponApplication {
                                         "/api/coupon-campaigns/*",
                                         "/api/coupon-campaigns/*/statistics"))
                         .permitAll()
+                        // For the gateway, which sends each claim with its customer's token.
+                        .requestMatchers("/batches/claims")
+                        .permitAll()
                         .requestMatchers("/api/customers/**")
                         .hasRole("SUPPORT")
                         .requestMatchers("/api/coupon-campaigns", "/api/coupon-campaigns/*")

@@ -6,12 +6,15 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.coupon.claim.ClaimOutcome;
+import com.winemall.coupon.claim.ClaimService;
 import com.winemall.starter.FreshIds;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.StreamSupport;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.core.env.Environment;
@@ -118,5 +121,16 @@ public class Mall {
                 .map(check ->
                         check.path("name").asString() + ": " + check.path("detail").asString())
                 .toList();
+    }
+
+    /// Claims without HTTP, and repeats the claim until it is decided.
+    public static ClaimOutcome decided(
+            ClaimService claims, CampaignId campaign, CustomerId customer) {
+        var outcome = claims.claim(campaign, List.of(customer)).getFirst();
+        while (outcome instanceof ClaimOutcome.Again(var after)) {
+            LockSupport.parkNanos(after.toNanos());
+            outcome = claims.claim(campaign, List.of(customer)).getFirst();
+        }
+        return outcome;
     }
 }

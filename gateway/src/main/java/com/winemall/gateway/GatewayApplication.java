@@ -5,7 +5,6 @@ import com.winemall.settings.Merchant;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.Trial;
-import com.winemall.tokens.RehearsalToken;
 import com.winemall.tokens.TokenDecoder;
 import com.winemall.tokens.TokenProperties;
 import java.time.Clock;
@@ -39,10 +38,5 @@ public class GatewayApplication {
     @Bean
     TokenDecoder tokenDecoder(TokenProperties properties, Clock clock) {
         return new TokenDecoder(properties.keys(), clock);
-    }
-
-    @Bean
-    RehearsalToken rehearsalToken(Clock clock) {
-        return new RehearsalToken(clock);
     }
 }

@@ -2,6 +2,7 @@ package com.winemall.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import reactor.core.publisher.Mono;
 
 @GatewayTest
 class AuthenticationIT {
@@ -130,13 +132,21 @@ class AuthenticationIT {
     @Test
     void the_tokens_of_a_deleted_account_are_refused_at_once() {
         var client = Client.of(port);
-        var token = Tokens.of(Client.newCustomer());
+        var customer = Client.newCustomer();
+        var token = Tokens.of(customer);
         var header = new String[] {"Authorization", "Bearer " + token};
         var deletion = client.to("/api/users/me").DELETE().headers(header);
 
         var wrongPassword = client.send(deletion.copy().header(FakeService.STATUS, "401"));
         var stillOpen = client.get("/api/orders", header);
+        FakeBackends.USERS.script(
+                "/api/users/me",
+                _ -> {
+                    FakeBackends.USERS.revoke(customer);
+                    return Mono.just(Map.of());
+                });
         var deleted = client.send(deletion);
+        FakeBackends.USERS.forgetScripts();
 
         assertThat(wrongPassword.status()).isEqualTo(401);
         assertThat(stillOpen.status()).isEqualTo(200);

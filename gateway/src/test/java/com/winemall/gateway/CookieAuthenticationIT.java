@@ -1,17 +1,8 @@
 package com.winemall.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,40 +140,14 @@ class CookieAuthenticationIT {
     }
 
     @Test
-    void a_websocket_is_authenticated_by_cookie_only_for_the_shops_own_pages() throws Exception {
-        assertThat(greeting("Origin", "http://127.0.0.1:" + port))
-                .startsWith("hello Bearer " + token);
+    void a_websocket_is_authenticated_by_cookie_only_for_the_shops_own_pages() {
+        assertThat(handshake("Origin", "http://127.0.0.1:" + port)).isEqualTo(101);
 
-        assertThat(refusal("Origin", "http://localhost:5173")).isEqualTo(403);
-        assertThat(refusal("Accept", "*/*")).isEqualTo(403);
+        assertThat(handshake("Origin", "http://localhost:5173")).isEqualTo(403);
+        assertThat(handshake("Accept", "*/*")).isEqualTo(403);
     }
 
-    private int refusal(String header, String value) {
-        var failure = catchThrowableOfType(ExecutionException.class, () -> greeting(header, value));
-        return ((WebSocketHandshakeException) failure.getCause()).getResponse().statusCode();
-    }
-
-    private String greeting(String header, String value) throws Exception {
-        var heard = new CompletableFuture<String>();
-        var socket =
-                HttpClient.newHttpClient()
-                        .newWebSocketBuilder()
-                        .header("Cookie", cookie)
-                        .header("X-Forwarded-For", Client.freshAddress())
-                        .header(header, value)
-                        .buildAsync(
-                                URI.create("ws://127.0.0.1:" + port + "/api/orders/live"),
-                                new WebSocket.Listener() {
-                                    @Override
-                                    public CompletionStage<?> onText(
-                                            WebSocket from, CharSequence text, boolean last) {
-                                        heard.complete(text.toString());
-                                        return null;
-                                    }
-                                })
-                        .get(10, TimeUnit.SECONDS);
-        var words = heard.get(10, TimeUnit.SECONDS);
-        socket.abort();
-        return words;
+    private int handshake(String header, String value) {
+        return OpenPage.status(() -> OpenPage.with(port, "Cookie", cookie, header, value));
     }
 }

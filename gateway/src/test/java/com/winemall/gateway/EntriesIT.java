@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
@@ -25,12 +24,12 @@ import reactor.core.publisher.Sinks;
 import tools.jackson.databind.JsonNode;
 
 @GatewayTest
-@TestPropertySource(properties = {"winemall.rehearsal.entries=500", "winemall.timeouts.entry=3s"})
+@TestPropertySource(properties = "winemall.timeouts.entry=3s")
 @DirtiesContext
 class EntriesIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final String BATCHES = "/entry-batches";
+    private static final String BATCHES = "/batches/entries";
     private static final int PERSON_BURST = 20;
     private static final Map<String, Object> ADMITTED =
             Map.of(
@@ -58,6 +57,7 @@ class EntriesIT {
     @AfterEach
     void forgetScripts() {
         FakeBackends.ORDERS.forgetScripts();
+        FakeBackends.COUPONS.forgetScripts();
     }
 
     @Test
@@ -71,7 +71,7 @@ class EntriesIT {
         assertThat(response.header("Content-Type")).isEqualTo("application/json");
         assertThat(response.body()).isEqualTo("{\"number\":1}");
         var entry = batches.getFirst().get(0);
-        assertThat(entry.path("eventId").asString()).isEqualTo(event);
+        assertThat(entry.path("poolId").asString()).isEqualTo(event);
         assertThat(entry.path("token").asString()).isEqualTo(token);
         assertThat(entry.path("quantity").asInt()).isEqualTo(2);
         assertThat(entry.path("key").asString()).isEqualTo("k-1");
@@ -87,10 +87,10 @@ class EntriesIT {
             for (int i = 1; i <= 3; i++) {
                 var key = "k" + i;
                 threads.execute(() -> enter("{}", "Idempotency-Key", key));
-                awaitWaiting(i);
+                awaitWaiting(1 + i);
             }
             var unusual = threads.submit(() -> enter("{\"quantity\":1,\"more\":1}"));
-            awaitWaiting(4);
+            awaitWaiting(5);
 
             assertThat(unusual).isNotDone();
             slow.tryEmitValue(ADMITTED).orThrow();
@@ -105,8 +105,8 @@ class EntriesIT {
     }
 
     @Test
-    void an_entry_is_sent_again_and_at_last_alone_with_its_body() {
-        reply(_ -> Mono.just(Map.of("againAfter", 10)));
+    void an_entry_is_sent_again_and_at_last_alone_with_its_body_if_the_service_says_so() {
+        reply(_ -> Mono.just(batches.size() < 3 ? Map.of("againAfter", 10) : Map.of()));
 
         var response = enter("{}");
 
@@ -120,9 +120,9 @@ class EntriesIT {
         reply(_ -> Mono.just(Map.of()));
         await().atMost(TIMEOUT)
                 .until(() -> {
-                    double skipped = meters.get("winemall.limits.skipped").counter().count();
+                    double limitedLocally = meters.get("winemall.limits.local").counter().count();
                     Client.of(port).getAsCustomer("/api/orders");
-                    return meters.get("winemall.limits.skipped").counter().count() == skipped;
+                    return meters.get("winemall.limits.local").counter().count() == limitedLocally;
                 });
 
         var statuses =
@@ -172,30 +172,99 @@ class EntriesIT {
     }
 
     @Test
-    void the_gateway_rehearses_when_it_is_told_to_beyond_the_limits_and_apart_from_the_metrics() {
+    void an_entry_that_cannot_be_decided_gets_503_in_the_end() {
+        reply(_ -> Mono.just(Map.of("againAfter", 500)));
+
+        assertThat(enter("{}").code()).isEqualTo("SERVICE_UNAVAILABLE");
+    }
+
+    @Test
+    void a_click_on_a_connection_shares_the_queue_and_is_answered_there() {
+        var slow = Sinks.<Object>one();
+        reply(_ -> batches.size() == 1 ? slow.asMono() : Mono.just(ADMITTED));
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                var page = OpenPage.ofMember(port, token)) {
+            threads.execute(() -> enter("{}"));
+            await().atMost(TIMEOUT).until(() -> batches.size() == 1);
+            threads.execute(() -> enter("{}", "Idempotency-Key", "before"));
+            awaitWaiting(2);
+            page.say(Map.of("type", "enter", "id", 7, "path", path, "key", "click", "quantity", 2));
+            awaitWaiting(3);
+            threads.execute(() -> enter("{}", "Idempotency-Key", "after"));
+            awaitWaiting(4);
+            slow.tryEmitValue(ADMITTED).orThrow();
+
+            assertThat(page.await("answer"))
+                    .hasToString(
+                            "{\"type\":\"answer\",\"id\":7,\"status\":201,\"body\":{\"number\":1}}");
+        }
+        assertThat(batches.get(1))
+                .extracting(it -> it.path("key").asString())
+                .containsExactly("before", "click", "after");
+        assertThat(batches.get(1).get(1).path("token").asString()).isEqualTo(token);
+        assertThat(batches.get(1).get(1).path("quantity").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void a_click_that_cannot_be_batched_is_sent_as_a_request() {
+        reply(_ -> Mono.just(Map.of()));
+        try (var page = OpenPage.ofMember(port, token)) {
+            page.say(Map.of("type", "enter", "path", path, "key", "click"));
+
+            var request = page.await("answer").path("body");
+
+            assertThat(request.path("uri").asString()).isEqualTo(path);
+            assertThat(request.at("/headers/Idempotency-Key").asString()).isEqualTo("click");
+        }
+    }
+
+    @Test
+    void a_connection_can_only_enter_and_only_for_a_member_within_the_limits() {
         reply(_ -> Mono.just(ADMITTED));
+        try (var visitor = OpenPage.ofVisitor(port, "/api/live");
+                var member = OpenPage.ofMember(port, token)) {
+            visitor.say(Map.of("type", "enter", "path", path));
+            member.say(Map.of("type", "enter", "path", "/api/orders"));
 
-        FakeBackends.ORDERS.script(
-                BATCHES + "/rehearsal", _ -> Mono.just(Map.of("eventId", event)));
+            assertThat(visitor.await("answer").at("/body/code").asString())
+                    .isEqualTo("UNAUTHENTICATED");
+            assertThat(member.await("answer").at("/body/code").asString())
+                    .isEqualTo("INVALID_REQUEST");
+            assertThat(batches).isEmpty();
 
-        await().atMost(Duration.ofMinutes(1))
-                .until(() ->
-                        meters
-                                        .find("http.server.requests")
-                                        .tags("uri", "rehearsal", "status", "201")
-                                        .timers()
-                                        .stream()
-                                        .mapToLong(Timer::count)
-                                        .sum()
-                                == 500);
-        assertThat(batches.stream().flatMap(JsonNode::valueStream))
-                .hasSize(500)
-                .allMatch(entry -> entry.path("rehearsal").asBoolean());
+            for (int i = 0; i < 2 * PERSON_BURST + 5; i++) {
+                member.say(Map.of("type", "enter", "path", path));
+            }
+            var refusal = member.await("answer", it -> it.path("status").asInt() == 429);
+            assertThat(refusal.path("retryAfter").asInt()).isPositive();
+        }
+    }
+
+    @Test
+    void claims_of_coupons_take_the_same_path_and_do_not_wait_for_order_service() {
+        var slow = Sinks.<Object>one();
+        reply(_ -> slow.asMono());
+        reply(FakeBackends.COUPONS, "/batches/claims", _ -> Mono.just(ADMITTED));
+        var claims = "/api/coupon-campaigns/" + event + "/claims";
+        try (var page = OpenPage.ofMember(port, token)) {
+            page.say(Map.of("type", "enter", "id", 1, "path", path));
+            page.say(Map.of("type", "enter", "id", 2, "path", claims));
+
+            assertThat(page.await("answer").path("id").asInt()).isEqualTo(2);
+            assertThat(Client.of(port).post(claims, "Authorization", "Bearer " + token).body())
+                    .isEqualTo("{\"number\":1}");
+            slow.tryEmitValue(ADMITTED).orThrow();
+            page.await("answer", it -> it.path("id").asInt() == 1);
+        }
     }
 
     private void reply(Function<JsonNode, Mono<?>> toEntry) {
-        FakeBackends.ORDERS.script(
-                BATCHES,
+        reply(FakeBackends.ORDERS, BATCHES, toEntry);
+    }
+
+    private void reply(FakeService service, String at, Function<JsonNode, Mono<?>> toEntry) {
+        service.script(
+                at,
                 batch -> {
                     batches.add(batch.get("entries"));
                     return Flux.fromIterable(batch.get("entries"))

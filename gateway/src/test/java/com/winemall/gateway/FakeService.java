@@ -1,34 +1,28 @@
 package com.winemall.gateway;
 
 import com.winemall.embedded.FreePorts;
+import com.winemall.tokens.Revocation;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableChannel;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
-import reactor.netty.http.server.WebsocketServerSpec;
-import reactor.netty.http.websocket.WebsocketOutbound;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -61,7 +55,8 @@ final class FakeService {
     private final Map<String, Integer> seen = new ConcurrentHashMap<>();
     private final Set<String> dropped = ConcurrentHashMap.newKeySet();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final BlockingQueue<Integer> hangUps = new LinkedBlockingQueue<>();
+    private final FakeFeed feed = new FakeFeed();
+    private final List<Revocation> revocations = new CopyOnWriteArrayList<>();
     private final Map<String, Function<JsonNode, Mono<?>>> scripted = new ConcurrentHashMap<>();
     private @Nullable DisposableServer server;
 
@@ -83,9 +78,14 @@ final class FakeService {
         return seen.getOrDefault(drop, 0);
     }
 
-    /// The close codes of the browsers that disconnected.
-    BlockingQueue<Integer> hangUps() {
-        return hangUps;
+    /// As order-service.
+    FakeFeed feed() {
+        return feed;
+    }
+
+    /// As user-service: revokes the tokens that [Tokens] makes for this customer.
+    void revoke(String customer) {
+        revocations.add(new Revocation(customer, 1));
     }
 
     /// Responds to this path with JSON instead.
@@ -119,7 +119,8 @@ final class FakeService {
                                     routes.get("/.well-known/jwks.json", this::keys)
                                             .get("/v3/api-docs", this::document)
                                             .get("/actuator/prometheus", this::secret)
-                                            .get("/api/orders/live", this::live)
+                                            .get("/revocations", this::revocations)
+                                            .ws("/live-feed", feed::serve)
                                             .route(_ -> true, this::answer))
                             .bindNow();
         }
@@ -138,53 +139,8 @@ final class FakeService {
         return response.sendString(Mono.just("the service's own affairs"));
     }
 
-    /// Echoes WebSocket frames. `ping` sends a ping, `close 1234` closes the connection, and `fill`
-    /// sends frames until the browser's buffer is full.
-    private Publisher<Void> live(HttpServerRequest request, HttpServerResponse response) {
-        if (!request.requestHeaders().contains("Upgrade")) {
-            return answer(request, response);
-        }
-        if (request.requestHeaders().contains(STATUS)) {
-            return response.status(Integer.parseInt(request.requestHeaders().get(STATUS)))
-                    .header("Retry-After", "7")
-                    .sendString(Mono.just("the service's own words"));
-        }
-        var headers = request.requestHeaders();
-        var greeting =
-                "hello %s from %s"
-                        .formatted(
-                                headers.get("Authorization", "anonymous"),
-                                headers.get("X-Forwarded-For"));
-        return response.sendWebsocket(
-                (in, out) -> {
-                    in.receiveCloseStatus().subscribe(status -> hangUps.add(status.code()));
-                    return out.sendObject(
-                            Flux.concat(
-                                    Mono.just(new TextWebSocketFrame(greeting)),
-                                    in.receiveFrames().concatMap(frame -> reply(frame, out))));
-                },
-                (headers.contains("Sec-WebSocket-Protocol")
-                                ? WebsocketServerSpec.builder().protocols("bearer")
-                                : WebsocketServerSpec.builder())
-                        .handlePing(true)
-                        .build());
-    }
-
-    private static Publisher<WebSocketFrame> reply(WebSocketFrame frame, WebsocketOutbound out) {
-        if (frame instanceof PongWebSocketFrame) {
-            return Mono.just(new TextWebSocketFrame("pong"));
-        }
-        var text = frame.content().toString(StandardCharsets.UTF_8);
-        if (text.equals("ping")) {
-            return Mono.just(new PingWebSocketFrame());
-        }
-        if (text.equals("fill")) {
-            return Flux.range(0, 1_000).map(_ -> new TextWebSocketFrame("x".repeat(60_000)));
-        }
-        return text.startsWith("close ")
-                ? out.sendClose(Integer.parseInt(text.substring("close ".length())), "because")
-                        .cast(WebSocketFrame.class)
-                : Mono.just(new TextWebSocketFrame(text));
+    private Publisher<Void> revocations(HttpServerRequest request, HttpServerResponse response) {
+        return response.sendString(Mono.just(JSON.writeValueAsString(revocations)));
     }
 
     private Publisher<Void> answer(HttpServerRequest request, HttpServerResponse response) {

@@ -78,7 +78,7 @@ class HeadersIT {
                 .contains(
                         "resilience4j_circuitbreaker_state{name=\"order-service/PAYMENT@127.0.0.1:%d\",service=\"gateway\",state=\"open\"}"
                                 .formatted(FakeBackends.ORDERS.address().getPort()))
-                .contains("winemall_limits_skipped_total")
+                .contains("winemall_limits_local_total")
                 .doesNotContain("4711");
     }
 

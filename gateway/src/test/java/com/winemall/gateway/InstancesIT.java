@@ -6,15 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.gateway.Client.Response;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.AfterEach;
@@ -50,8 +45,6 @@ class InstancesIT {
         FIRST.start();
         FakeBackends.instances("");
         await().until(() -> servicesOf(gets(4)).equals(List.of(FIRST.name())));
-        // The circuit breaker for pages is a separate one, and may still be open.
-        await().ignoreExceptions().until(() -> greeting().startsWith("hello"));
         SECOND.stop();
     }
 
@@ -135,35 +128,16 @@ class InstancesIT {
     }
 
     @Test
-    void a_websocket_is_connected_to_an_instance_that_is_up() throws Exception {
-        FIRST.stop();
+    void the_live_feed_moves_to_an_instance_that_is_up() {
+        var customer = Client.newCustomer();
+        try (var page = OpenPage.ofMember(port, Tokens.of(customer)).watching()) {
+            FIRST.stop();
 
-        for (int i = 0; i < 4; i++) {
-            assertThat(greeting()).startsWith("hello");
+            await().until(() -> SECOND.feed().has(customer));
+            SECOND.feed().send(customer, Map.of("type", "order", "id", "1"));
+
+            assertThat(page.await("order").path("id").asString()).isEqualTo("1");
         }
-    }
-
-    private String greeting() throws Exception {
-        var heard = new CompletableFuture<String>();
-        var socket =
-                HttpClient.newHttpClient()
-                        .newWebSocketBuilder()
-                        .subprotocols("bearer", Tokens.of(Client.newCustomer()))
-                        .header("X-Forwarded-For", Client.freshAddress())
-                        .buildAsync(
-                                URI.create("ws://127.0.0.1:" + port + "/api/orders/live"),
-                                new WebSocket.Listener() {
-                                    @Override
-                                    public CompletionStage<?> onText(
-                                            WebSocket from, CharSequence text, boolean last) {
-                                        heard.complete(text.toString());
-                                        return null;
-                                    }
-                                })
-                        .get(10, TimeUnit.SECONDS);
-        var words = heard.get(10, TimeUnit.SECONDS);
-        socket.abort();
-        return words;
     }
 
     private Response get(String... headers) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -146,10 +147,10 @@ class RateLimitIT {
     }
 
     @Test
-    void requests_go_on_without_limits_while_redis_is_down() {
+    void the_limits_stay_in_force_while_redis_is_down() {
         var client = Client.of(port);
         assertThat(limitsWork()).isTrue();
-        double skippedBefore = skipped();
+        double before = limitedLocally();
 
         FakeBackends.REDIS.cut();
         var answers =
@@ -157,8 +158,23 @@ class RateLimitIT {
                         .mapToObj(_ -> client.getAsCustomer("/api/orders"))
                         .toList();
 
-        assertThat(answers).allMatch(answer -> answer.status() == 200);
-        assertThat(skipped()).isGreaterThan(skippedBefore);
+        assertThat(answers.subList(0, ADDRESS_BURST)).allMatch(answer -> answer.status() == 200);
+        assertThat(answers).anyMatch(answer -> answer.status() == 429);
+        assertThat(Client.of(port).getAsCustomer("/api/orders").status()).isEqualTo(200);
+        assertThat(limitedLocally()).isGreaterThan(before);
+    }
+
+    /// Without Redis the handshake is answered at once, before the web server has read the
+    /// request's end.
+    @Test
+    @Tag("slow")
+    void a_websocket_that_was_opened_without_redis_outlives_the_request_timeout() {
+        FakeBackends.REDIS.cut();
+        await().until(() -> !limitsWork());
+
+        try (var page = OpenPage.ofVisitor(port, "/api/live")) {
+            await().during(Duration.ofSeconds(11)).atMost(OpenPage.TIMEOUT).until(page::isOpen);
+        }
     }
 
     @Test
@@ -174,7 +190,7 @@ class RateLimitIT {
         FakeBackends.REDIS.silence();
         var statuses = statusesOf(client, 50);
 
-        assertThat(statuses).containsOnly(200);
+        assertThat(statuses.subList(0, ADDRESS_BURST)).containsOnly(200);
         assertThat(withoutWaiting).hasValueGreaterThan(25);
     }
 
@@ -185,14 +201,14 @@ class RateLimitIT {
     }
 
     private boolean limitsWork() {
-        double before = skipped();
+        double before = limitedLocally();
         for (int i = 0; i < 5; i++) {
             Client.of(port).get("/api/products");
         }
-        return skipped() == before;
+        return limitedLocally() == before;
     }
 
-    private double skipped() {
-        return meters.get("winemall.limits.skipped").counter().count();
+    private double limitedLocally() {
+        return meters.get("winemall.limits.local").counter().count();
     }
 }

@@ -43,6 +43,22 @@ public final class Tokens {
         return signed(OURS, claims("winemall", person, expiry));
     }
 
+    public static String until(Instant expiry, String person, String role) {
+        return with(expiry, person, "roles", List.of("CUSTOMER", role));
+    }
+
+    public static String ofAnAdult(String person) {
+        return with(inAnHour(), person, "adult", true);
+    }
+
+    private static String with(Instant expiry, String person, String claim, Object value) {
+        return signed(
+                OURS,
+                new JWTClaimsSet.Builder(claims("winemall", person, expiry))
+                        .claim(claim, value)
+                        .build());
+    }
+
     public static String signedWithTheNextKey(String person) {
         return signed(NEXT, claims("winemall", person, inAnHour()));
     }

@@ -4,303 +4,318 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.Lifecycle;
+import reactor.core.publisher.Mono;
 
 @GatewayTest
 class WebSocketIT {
 
-    private static final int TIMEOUT_SECONDS = 10;
-    private static final HttpClient BROWSER = HttpClient.newHttpClient();
+    private static final FakeFeed FEED = FakeBackends.ORDERS.feed();
 
     private final int port;
     private final MeterRegistry meters;
     private final Lifecycle connections;
-    private final String token = Tokens.of(Client.newCustomer());
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-    private final CompletableFuture<Integer> closed = new CompletableFuture<>();
-
-    /// The page reads more than the greeting.
-    private boolean reads = true;
+    private final String customer = Client.newCustomer();
+    private final String token = Tokens.of(customer);
+    private final String release = "/api/events/" + UUID.randomUUID();
+    private final List<OpenPage> pages = new ArrayList<>();
 
     WebSocketIT(
             @LocalServerPort int port,
             MeterRegistry meters,
-            @Qualifier("webSocketProxy") Lifecycle connections) {
+            @Qualifier("openPages") Lifecycle connections) {
         this.port = port;
         this.meters = meters;
         this.connections = connections;
     }
 
+    @BeforeEach
+    void awaitFeed() {
+        await().atMost(OpenPage.TIMEOUT)
+                .until(() -> meters.get("winemall.live.feed.connected").gauge().value() == 1);
+    }
+
     @AfterEach
     void goOn() {
+        pages.forEach(OpenPage::close);
+        FakeBackends.ORDERS.forgetScripts();
         FakeBackends.ORDERS.start();
     }
 
     // Authentication and limits.
 
     @Test
-    void a_websocket_stays_open_longer_than_the_request_timeout() throws Exception {
-        var socket = open();
-
-        assertThat(socket.getSubprotocol()).isEqualTo("bearer");
-        // No frame for longer than the request timeout.
-        assertThat(heard.poll(2, TimeUnit.SECONDS)).isNull();
-        socket.sendText("are you there?", true).join();
-        assertThat(heard()).isEqualTo("are you there?");
-        socket.abort();
-    }
-
-    @Test
-    void a_service_gets_the_client_address_and_the_subprotocol_token() throws Exception {
-        var address = Client.freshAddress();
-        var socket = connect(token, "X-Forwarded-For", address).join();
-
-        assertThat(heard()).isEqualTo("hello anonymous from " + address);
-        socket.abort();
-    }
-
-    @Test
     void invalid_tokens_are_refused() {
-        assertThat(refusal(Tokens.expired())).isEqualTo(401);
-        assertThat(refusal(Tokens.foreign())).isEqualTo(401);
-        assertThat(refusal("not-a-token")).isEqualTo(401);
+        assertThat(status(Tokens.expired())).isEqualTo(401);
+        assertThat(status(Tokens.foreign())).isEqualTo(401);
+        assertThat(status("not-a-token")).isEqualTo(401);
+        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, "/api/orders/live")))
+                .isEqualTo(401);
     }
 
     @Test
-    void other_origins_are_refused() throws Exception {
-        assertThat(refusal(token, "Origin", "https://evil.example")).isEqualTo(403);
-
-        connect(token, "Origin", "https://shop.example").join().abort();
-        connect(token, "Origin", "http://127.0.0.1:" + port).join().abort();
+    void other_origins_are_refused() {
+        assertThat(status(token, "Origin", "https://evil.example")).isEqualTo(403);
+        assertThat(status(token, "Origin", "https://shop.example")).isEqualTo(101);
+        assertThat(status(token, "Origin", "http://127.0.0.1:" + port)).isEqualTo(101);
     }
 
     @Test
     void opening_many_websockets_is_limited() {
-        int status = 101;
-        for (int i = 0; i < 100 && status == 101; i++) {
-            status = refusal(token, "X-Forwarded-For", Client.freshAddress());
-        }
-
-        assertThat(status).isEqualTo(429);
+        assertThat(Stream.generate(() -> status(token)).limit(100)).contains(429);
     }
 
     @Test
-    void the_refusal_of_the_service_is_the_response() {
-        var tooMany = answer(token, FakeService.STATUS, "429");
+    void the_connections_of_a_customer_are_limited() {
+        var last = Stream.generate(this::open).limit(10).toList().getLast().watching();
 
-        assertThat(tooMany.statusCode()).isEqualTo(429);
-        assertThat(tooMany.headers().firstValue("Retry-After")).contains("7");
-        assertThat(answer(token, FakeService.STATUS, "401").statusCode()).isEqualTo(401);
-        assertThat(answer(token, FakeService.STATUS, "503").statusCode()).isEqualTo(503);
+        var refusal = OpenPage.refusal(() -> OpenPage.ofMember(port, token)).orElseThrow();
+        last.close();
+
+        assertThat(refusal.statusCode()).isEqualTo(429);
+        assertThat(refusal.headers().firstValue("Retry-After")).isPresent();
+        await().until(() -> status(token) == 101);
     }
 
     @Test
-    void a_service_that_is_down_causes_503() throws Exception {
+    void a_request_without_an_upgrade_is_invalid() {
+        assertThat(Client.of(port).getAsCustomer("/api/orders/live").code())
+                .isEqualTo("INVALID_REQUEST");
+    }
+
+    @Test
+    void a_connection_ends_when_its_token_expires() {
+        var page =
+                keep(OpenPage.ofMember(port, Tokens.until(Instant.now().plusSeconds(2), customer)));
+
+        assertThat(page.closed()).isEqualTo(4401);
+    }
+
+    @Test
+    void a_connection_ends_when_its_token_is_revoked() {
+        var page = open();
+        var other = keep(OpenPage.ofMember(port, Tokens.of(Client.newCustomer())));
+
+        FakeBackends.USERS.revoke(customer);
+
+        assertThat(page.closed()).isEqualTo(4401);
+        assertThat(status(token)).isEqualTo(401);
+        assertThat(other.watching().isOpen()).isTrue();
+    }
+
+    // Changes of orders.
+
+    @Test
+    void all_pages_of_a_customer_get_a_change_and_no_other_page_does() {
+        var stranger = keep(OpenPage.ofMember(port, Tokens.of(Client.newCustomer())));
+        var one = open().watching();
+        var other = open().watching();
+
+        FEED.send(customer, order("NOTPAYED"));
+
+        assertThat(one.protocol()).isEqualTo("bearer");
+        assertThat(one.await("order")).isEqualTo(other.await("order"));
+        assertThat(stranger.watching().frames("order")).isEmpty();
+    }
+
+    @Test
+    void an_older_state_is_not_sent_after_a_newer_one() {
+        var page = open();
+
+        FEED.send(customer, 2, order("NOTPAYED"));
+        FEED.send(customer, 1, order("PENDING"));
+        FEED.send(customer, 2, order("NOTPAYED"));
+        FEED.send(customer, 3, order("PAYING"));
+
+        page.await("order", frame -> frame.path("status").asString().equals("PAYING"));
+        assertThat(page.frames("order"))
+                .extracting(it -> it.path("status").asString())
+                .containsExactly("NOTPAYED", "PAYING");
+    }
+
+    @Test
+    void the_feed_ends_for_a_customer_whose_last_page_has_closed() {
+        var one = open().watching();
+        var other = open().watching();
+
+        one.sayGoodbye();
+        assertThat(one.closed()).isEqualTo(WebSocket.NORMAL_CLOSURE);
+        FEED.send(customer, order("NOTPAYED"));
+        other.await("order");
+        other.close();
+
+        await().until(() -> !FEED.has(customer));
+    }
+
+    @Test
+    void pages_stay_connected_while_order_service_is_away_and_learn_that_they_missed_changes() {
+        var page = open().watching();
+        var olderClient = open();
+
         FakeBackends.ORDERS.stop();
-
-        assertThat(refusal(token)).isEqualTo(503);
-
+        await().until(() -> !FEED.has(customer));
         FakeBackends.ORDERS.start();
-        await().untilAsserted(
-                        () -> assertThat(refusal(Tokens.of(Client.newCustomer()))).isEqualTo(101));
+
+        page.await("resync");
+        assertThat(olderClient.closed()).isEqualTo(1001);
+        await().until(() -> FEED.has(customer));
+        FEED.send(customer, order("NOTPAYED"));
+        page.await("order");
     }
 
     @Test
-    void requests_without_upgrade_are_routed_as_usual() {
-        var answer = Client.of(port).getAsCustomer("/api/orders/live");
-
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.service()).isEqualTo("order-service");
-    }
-
-    // Forwarding.
-
-    @Test
-    void pings_and_pongs_are_forwarded() throws Exception {
-        var socket = open();
-
-        socket.sendText("ping", true).join();
-
-        assertThat(heard()).isEqualTo("pong");
-        socket.abort();
-    }
-
-    @Test
-    void close_codes_are_forwarded_to_the_browser() throws Exception {
-        for (int code : new int[] {1001, 1008, 4401, 4408}) {
-            var page = new WebSocketIT(port, meters, connections);
-            page.open().sendText("close " + code, true).join();
-
-            assertThat(page.closed()).isEqualTo(code);
-        }
-    }
-
-    @Test
-    void the_service_learns_that_the_browser_closed() throws Exception {
-        FakeBackends.ORDERS.hangUps().clear();
-
-        open().sendClose(WebSocket.NORMAL_CLOSURE, "").join();
-
-        assertThat(FakeBackends.ORDERS.hangUps().poll(TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                .isEqualTo(WebSocket.NORMAL_CLOSURE);
-        open().abort();
-        await().untilAsserted(() -> assertThat(connections()).isZero());
-    }
-
-    @Test
-    void the_browsers_close_frame_is_answered() throws Exception {
-        open().sendClose(WebSocket.NORMAL_CLOSURE, "").join();
-
-        assertThat(closed()).isEqualTo(WebSocket.NORMAL_CLOSURE);
-    }
-
-    @Test
-    void the_browser_is_told_to_reconnect_when_the_service_dies() throws Exception {
-        open();
-
-        FakeBackends.ORDERS.stop();
-
-        assertThat(closed()).isEqualTo(1001);
-    }
-
-    @Test
-    void the_browser_is_told_to_reconnect_when_the_gateway_stops() throws Exception {
-        open();
+    void pages_are_told_to_reconnect_when_the_gateway_stops() {
+        var page = open();
 
         connections.stop();
-
-        assertThat(closed()).isEqualTo(1001);
+        int code = page.closed();
         connections.start();
+
+        assertThat(code).isEqualTo(1001);
     }
 
-    // Browsers that misbehave.
+    // Watching.
 
     @Test
-    void a_browser_that_sends_many_frames_is_disconnected() throws Exception {
-        var socket = open();
+    void many_pages_get_each_state_of_a_release_and_cost_the_service_a_request_a_second() {
+        var reads = new AtomicInteger();
+        var remaining = new AtomicInteger(60);
+        FakeBackends.ORDERS.script(
+                release,
+                _ ->
+                        Mono.just(
+                                Map.of(
+                                        "remaining",
+                                        remaining.get(),
+                                        "now",
+                                        "read " + reads.incrementAndGet())));
+        long began = System.nanoTime();
+        var crowd = Stream.generate(() -> visitor().watching(release)).limit(30).toList();
+        crowd.forEach(page -> page.await("resource"));
+        int before = reads.get();
+        await().until(() -> reads.get() > before);
 
-        for (int i = 0; i < 31 && !closed.isDone(); i++) {
-            socket.sendText("and " + i, true).join();
+        remaining.set(59);
+
+        for (var page : crowd) {
+            page.await("resource", frame -> frame.at("/body/remaining").asInt() == 59);
+            assertThat(page.frames("resource"))
+                    .hasSize(2)
+                    .allMatch(it -> it.path("path").asString().equals(release));
         }
-
-        assertThat(closed()).isEqualTo(1008);
-        await().untilAsserted(() -> assertThat(connections()).isZero());
+        assertThat(reads)
+                .hasValueLessThanOrEqualTo(
+                        1 + (int) Duration.ofNanos(System.nanoTime() - began).toSeconds());
     }
 
     @Test
-    void a_browser_that_sends_a_large_frame_is_disconnected() throws Exception {
-        var socket = open();
+    void a_page_can_watch_only_what_is_shared_with_it() {
+        var page = visitor().watching("/api/orders", "/api/stores", release + "/entries", release);
+        var member = open().watching("/api/stores");
 
-        socket.sendText("x".repeat(2_000), true).join();
+        member.await("resource");
+        page.await("resource");
 
-        assertThat(closed()).isEqualTo(1009);
-        await().untilAsserted(() -> assertThat(connections()).isZero());
+        assertThat(page.frames("resource"))
+                .extracting(it -> it.path("path").asString())
+                .containsOnly(release);
+    }
+
+    // Clients that misbehave.
+
+    @Test
+    void a_page_that_stops_reading_is_disconnected_and_delays_no_other() {
+        var state = new AtomicInteger();
+        FakeBackends.ORDERS.script(
+                release,
+                _ ->
+                        Mono.just(
+                                Map.of(
+                                        "state",
+                                        state.incrementAndGet(),
+                                        "padding",
+                                        "x".repeat(4_000_000))));
+        double before = closed("SLOW");
+        visitor().watching(release).stopReading();
+        var reader = visitor().watching(release);
+
+        await().atMost(OpenPage.TIMEOUT).until(() -> closed("SLOW") == before + 1);
+
+        int seen = state.get();
+        reader.await("resource", frame -> frame.at("/body/state").asInt() > seen);
     }
 
     @Test
-    void a_browser_that_does_not_read_is_disconnected() throws Exception {
-        var deaf = new WebSocketIT(port, meters, connections);
-        deaf.reads = false;
-        deaf.open().sendText("fill", true).join();
-        var socket = open();
+    void other_frames_are_ignored_but_too_many_end_the_connection() {
+        var page = open();
+        page.say("hello?");
+        page.say("{\"type\":[]}");
+        page.watching();
 
-        socket.sendText("I read", true).join();
+        IntStream.range(0, 48).forEach(i -> page.say("and " + i));
 
-        assertThat(heard()).isEqualTo("I read");
-        await().untilAsserted(() -> assertThat(connections()).isEqualTo(1));
-        socket.sendText("still", true).join();
-        assertThat(heard()).isEqualTo("still");
-        socket.abort();
+        assertThat(page.closed()).isEqualTo(1008);
     }
 
-    // Helpers.
+    @Test
+    void pings_count_as_frames() {
+        var page = visitor();
 
-    /// Opens a page, and has it hear the greeting.
-    private WebSocket open() throws Exception {
-        var socket = connect(token).join();
-        assertThat(heard()).startsWith("hello");
-        return socket;
+        IntStream.range(0, 51).forEach(_ -> page.ping());
+
+        assertThat(page.closed()).isEqualTo(1008);
     }
 
-    private CompletableFuture<WebSocket> connect(String shown, String... headers) {
-        var builder = BROWSER.newWebSocketBuilder().subprotocols("bearer", shown);
-        for (int i = 0; i < headers.length; i += 2) {
-            builder.header(headers[i], headers[i + 1]);
-        }
-        if (headers.length == 0 || !headers[0].equals("X-Forwarded-For")) {
-            builder.header("X-Forwarded-For", Client.freshAddress());
-        }
-        return builder.buildAsync(
-                URI.create("ws://127.0.0.1:" + port + "/api/orders/live"), new Listener());
+    @Test
+    void a_large_frame_ends_the_connection() {
+        var page = open();
+
+        page.say("x".repeat(2_000));
+
+        assertThat(page.closed()).isEqualTo(1009);
     }
 
-    /// @return the status; 101 if the connection was accepted
-    private int refusal(String shown, String... headers) {
-        try {
-            connect(shown, headers).join().abort();
-            return 101;
-        } catch (CompletionException e) {
-            return answer(e).statusCode();
-        }
+    private OpenPage open() {
+        var page = keep(OpenPage.ofMember(port, token));
+        await().atMost(OpenPage.TIMEOUT)
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> FEED.has(customer));
+        return page;
     }
 
-    private HttpResponse<?> answer(String shown, String... headers) {
-        return connect(shown, headers).handle((_, failure) -> answer(failure)).join();
+    private OpenPage visitor() {
+        return keep(OpenPage.ofVisitor(port, "/api/live"));
     }
 
-    private static HttpResponse<?> answer(Throwable failure) {
-        var cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        assertThat(cause).isInstanceOf(WebSocketHandshakeException.class);
-        return ((WebSocketHandshakeException) cause).getResponse();
+    private OpenPage keep(OpenPage page) {
+        pages.add(page);
+        return page;
     }
 
-    private String heard() throws InterruptedException {
-        return heard.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    private int status(String shown, String... headers) {
+        return OpenPage.status(() -> OpenPage.ofMember(port, shown, headers));
     }
 
-    private int closed() throws Exception {
-        return closed.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    private static Map<String, Object> order(String status) {
+        return Map.of("type", "order", "id", "1", "status", status);
     }
 
-    private double connections() {
-        return meters.get("winemall.live.connections").gauge().value();
-    }
-
-    private final class Listener implements WebSocket.Listener {
-
-        @Override
-        public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
-            heard.add(text.toString());
-            if (reads) {
-                socket.request(1);
-            }
-            return null;
-        }
-
-        @Override
-        public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
-            closed.complete(code);
-            return null;
-        }
-
-        @Override
-        public void onError(WebSocket socket, Throwable error) {
-            closed.completeExceptionally(error);
-        }
+    private double closed(String reason) {
+        return meters.get("winemall.live.closed").tag("reason", reason).counter().count();
     }
 }

@@ -74,8 +74,8 @@ public class OrderApplication {
                     .hasRole("SUPPORT");
             // The provider has no token; it signs its requests.
             requests.requestMatchers("/api/payments/notifications").permitAll();
-            // Each entry has its customer's token.
-            requests.requestMatchers("/entry-batches/**").permitAll();
+            // For the gateway, which sends the token of each customer that it speaks for.
+            requests.requestMatchers("/batches/entries", "/live-feed").permitAll();
             requests.requestMatchers("/api/withdrawals", "/api/withdrawals/*/receipt")
                     .hasAnyRole("CELLAR", "SUPPORT");
             requests.requestMatchers(

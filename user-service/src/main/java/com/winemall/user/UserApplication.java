@@ -29,6 +29,7 @@ public class UserApplication {
                     PATH.matcher("/api/auth/**"),
                     PATH.matcher("/api/session/**"),
                     PATH.matcher(HttpMethod.POST, "/auditor/token"),
+                    AccessRules.reading("/revocations"),
                     PATH.matcher("/.well-known/**"));
 
     public static void main(String[] arguments) {

@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Base64;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.core.env.Environment;
@@ -65,6 +66,18 @@ public final class Api {
 
     public Answer logout(String refreshToken) {
         return post("/api/auth/logout", Map.of("refreshToken", refreshToken));
+    }
+
+    /// Whether a gateway that has read the list of revocations refuses this token.
+    public boolean isRevoked(String accessToken) {
+        var claims =
+                JsonMapper.shared()
+                        .readTree(Base64.getUrlDecoder().decode(accessToken.split("\\.", -1)[1]));
+        return get("/revocations")
+                .json()
+                .valueStream()
+                .filter(it -> it.path("customerId").equals(claims.path("sub")))
+                .anyMatch(it -> claims.path("ver").asLong() < it.path("firstVersion").asLong());
     }
 
     public Answer leave(Account member) {

@@ -1,5 +1,7 @@
 package com.winemall.coupon.claim;
 
+import java.time.Duration;
+
 /// The result of a claim.
 public sealed interface ClaimOutcome {
 
@@ -10,6 +12,9 @@ public sealed interface ClaimOutcome {
 
     /// The campaign has not begun, is paused or is over.
     record NotOpen() implements ClaimOutcome {}
+
+    /// The claim is not decided yet, and has to be repeated after this time.
+    record Again(Duration after) implements ClaimOutcome {}
 
     /// Try again in a moment.
     record Unavailable() implements ClaimOutcome {}

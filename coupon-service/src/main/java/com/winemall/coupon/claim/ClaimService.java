@@ -9,11 +9,12 @@ import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.AdmissionStatus;
 import com.winemall.firstcome.Arrival;
+import com.winemall.firstcome.Attempt;
 import com.winemall.firstcome.LeaveResult;
 import com.winemall.starter.FreshIds;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
 
 /// Claims coupons through the campaign's pool: one for each customer, or a place in the queue when
@@ -21,8 +22,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class ClaimService {
 
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration RELEASE_POLL = Duration.ofMillis(5);
+    /// A customer who has just given a coupon back may still be admitted in Redis without having a
+    /// coupon in PostgreSQL. The claim is repeated after this time, until Redis has followed.
+    private static final Duration RELEASE_DELAY = Duration.ofMillis(20);
 
     private final AdmissionService admissions;
     private final Coupons coupons;
@@ -43,30 +45,32 @@ public class ClaimService {
         this.ids = ids;
     }
 
-    /// Returns when the claim is committed. A customer who has just given a coupon back may still
-    /// be admitted in Redis without having a coupon in PostgreSQL; this waits until Redis has
-    /// followed.
-    public ClaimOutcome claim(CampaignId campaignId, CustomerId customerId) {
-        return enter(campaignId, customerId)
-                .or(() -> {
-                    awaitRelease(campaignId, customerId);
-                    return enter(campaignId, customerId);
-                })
-                .orElseGet(ClaimOutcome.Unavailable::new);
+    /// Decides about the claims of these customers in their order, and returns when they are
+    /// committed.
+    ///
+    /// @return one for each customer
+    public List<ClaimOutcome> claim(CampaignId campaignId, List<CustomerId> customers) {
+        var arrivals =
+                customers.stream()
+                        .map(customer ->
+                                new Arrival(customer.value(), ids.next(), null, 1, null, null))
+                        .toList();
+        var attempts = admissions.attempt(campaignId.value(), arrivals).iterator();
+        return customers.stream()
+                .map(customer ->
+                        switch (attempts.next()) {
+                            case Attempt.Again(var after) -> new ClaimOutcome.Again(after);
+                            case Attempt.Decided(var result) ->
+                                    outcome(campaignId, customer, result)
+                                            .orElseGet(() -> new ClaimOutcome.Again(RELEASE_DELAY));
+                        })
+                .toList();
     }
 
-    private void awaitRelease(CampaignId campaignId, CustomerId customerId) {
-        long deadline = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline
-                && admissions.status(campaignId.value(), customerId.value())
-                        instanceof AdmissionResult.Admitted) {
-            LockSupport.parkNanos(RELEASE_POLL.toNanos());
-        }
-    }
-
-    private Optional<ClaimOutcome> enter(CampaignId campaignId, CustomerId customerId) {
-        var arrival = new Arrival(customerId.value(), ids.next(), null, 1, null, null);
-        return switch (admissions.enter(campaignId.value(), arrival)) {
+    /// Returns empty if the customer is admitted, and has no coupon.
+    private Optional<ClaimOutcome> outcome(
+            CampaignId campaignId, CustomerId customerId, AdmissionResult result) {
+        return switch (result) {
             case AdmissionResult.Admitted(var place, _) ->
                     coupons.newCode(place.reference())
                             .or(() -> coupons.codeOf(campaignId, customerId))

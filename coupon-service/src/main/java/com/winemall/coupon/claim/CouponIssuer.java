@@ -145,8 +145,10 @@ class CouponIssuer implements PoolOwner {
         return coupons.titles(people.stream().map(poolId).collect(toSet()));
     }
 
+    /// The events become mails and updates of other pages, which can wait while a crowd is
+    /// answered. Their versions tell consumers which one is the latest.
     private void publish(Stream<? extends CouponEvent> events) {
-        outbox.add(events.map(CouponIssuer::outgoing).toList());
+        outbox.addAfterRush(events.map(CouponIssuer::outgoing).toList());
     }
 
     private static Outgoing outgoing(CouponEvent event) {

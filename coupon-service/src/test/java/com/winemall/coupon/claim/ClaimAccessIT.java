@@ -1,6 +1,7 @@
 package com.winemall.coupon.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
@@ -11,7 +12,10 @@ import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Who may claim a coupon.
 @CouponServiceTest
@@ -38,6 +42,48 @@ class ClaimAccessIT {
         assertThat(refused.refusal()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
         assertThat(mall.look(campaign).path("remaining").asInt()).isEqualTo(1);
         assertThat(mall.claim(campaign, customer).status()).isEqualTo(201);
+    }
+
+    @Test
+    void claims_in_a_batch_get_the_checks_and_the_answers_of_single_ones() {
+        var campaign = mall.campaignOf(1);
+        var first = mall.aCustomer();
+        var claims =
+                Stream.of(
+                                TestTokens.unconfirmed(mall.aCustomer()),
+                                TestTokens.customer(first),
+                                "no token",
+                                TestTokens.customer(mall.aCustomer()))
+                        .map(token ->
+                                Map.of(
+                                        "poolId",
+                                        campaign.toString(),
+                                        "token",
+                                        token,
+                                        "quantity",
+                                        1,
+                                        "key",
+                                        "k"))
+                        .toList();
+        var batch = JsonMapper.shared().writeValueAsString(Map.of("entries", claims));
+
+        var replies =
+                await().until(
+                                () ->
+                                        mall.api()
+                                                .post("/batches/claims", batch)
+                                                .body()
+                                                .path("replies"),
+                                it -> it.findValues("againAfter").isEmpty());
+
+        assertThat(replies)
+                .extracting(it -> it.at("/response/status").asInt())
+                .containsExactly(403, 201, 401, 202);
+        var repeated = mall.api().as(first).withKey("k").post(Mall.claims(campaign));
+        assertThat(repeated.status()).isEqualTo(201);
+        assertThat(repeated.body()).hasToString(replies.at("/1/response/body").asString());
+        assertThat(mall.api().post("/batches/claims", batch).body().at("/replies/1/response/body"))
+                .isEqualTo(replies.at("/1/response/body"));
     }
 
     @Test

@@ -278,7 +278,7 @@ class ClaimIT {
         var customers = customers(3_000);
         var twice = Stream.concat(customers.stream(), customers.stream()).toList();
 
-        var outcomes = AllAtOnce.run(twice, one -> claims.claim(campaign, one));
+        var outcomes = AllAtOnce.run(twice, one -> Mall.decided(claims, campaign, one));
 
         var accepted = claimed(outcomes, false);
         var repeated = claimed(outcomes, true);
@@ -632,7 +632,9 @@ class ClaimIT {
         return claimed(
                 customers.stream()
                         .flatMap(one ->
-                                Stream.of(claims.claim(other, one), claims.claim(campaign, one)))
+                                Stream.of(
+                                        Mall.decided(claims, other, one),
+                                        Mall.decided(claims, campaign, one)))
                         .toList(),
                 false);
     }

@@ -404,7 +404,7 @@ class RedemptionIT {
     }
 
     private CouponCode couponOf(CampaignId campaign, CustomerId customer) {
-        return claims.claim(campaign, customer) instanceof Claimed(var claim, _)
+        return Mall.decided(claims, campaign, customer) instanceof Claimed(var claim, _)
                         && claim.couponCode() != null
                 ? claim.couponCode()
                 : fail("no coupon");

@@ -4,11 +4,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.util.pattern.PathPattern;
+import org.springframework.web.util.pattern.PathPatternParser;
 
 /// Login by cookie, for browsers. user-service sets the cookies at `/api/session`.
 final class AccessCookie {
 
-    private static final String PATH = "/api/session";
+    /// Matches decoded paths, as routes and user-service do.
+    private static final PathPattern SESSION =
+            PathPatternParser.defaultInstance.parse("/api/session/**");
 
     /// With this prefix, browsers accept the cookie over HTTPS and from this host only.
     private static final String HTTPS_ACCESS = "__Host-access";
@@ -25,8 +29,7 @@ final class AccessCookie {
 
     /// Whether the request logs in or out, or refreshes the session.
     static boolean changedBy(ServerHttpRequest request) {
-        var path = request.getURI().getRawPath();
-        return path.equals(PATH) || path.startsWith(PATH + "/");
+        return SESSION.matches(request.getPath().pathWithinApplication());
     }
 
     /// Browsers attach cookies to requests that other sites start. Requests that change something,

@@ -1,13 +1,33 @@
 package com.winemall.gateway.authentication;
 
+import com.winemall.tokens.Role;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.web.server.ServerWebExchange;
 
-/// The access token of a request that changes something.
+/// The access token of a request.
 public final class AccessToken {
+
+    /// The attribute in which [AuthenticationFilter] leaves the token.
+    static final String VERIFIED = AccessToken.class.getName();
 
     private AccessToken() {}
 
+    /// Returns null if the caller of this routed request is not logged in.
+    public static @Nullable Jwt verified(ServerWebExchange exchange) {
+        return exchange.getAttribute(VERIFIED);
+    }
+
+    /// Whether a verified token has any role beside that of a customer.
+    public static boolean isOfStaff(Jwt token) {
+        return token.getClaims().get("roles") instanceof List<?> roles
+                && roles.stream().anyMatch(role -> !Role.CUSTOMER.name().equals(role));
+    }
+
+    /// For a request that changes something.
+    ///
     /// @return not verified; null if there is none, or it is in a cookie that another site has sent
     public static @Nullable String of(ServerHttpRequest request) {
         var token = BearerToken.of(request);

@@ -11,31 +11,33 @@ import com.winemall.gateway.ratelimit.RateLimiter;
 import com.winemall.gateway.ratelimit.RateLimiter.Permit;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
-import com.winemall.tokens.TokenDecoder;
+import com.winemall.gateway.routing.UpstreamService;
 import java.util.List;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpMethod;
-import org.springframework.security.oauth2.jwt.BadJwtException;
-import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /// Authenticates the caller and applies rate limits before a request is routed. The services verify
 /// the token again and decide what the caller may do.
 @Component
 class AuthenticationFilter implements GlobalFilter, Ordered {
 
-    private final TokenDecoder tokens;
+    private final Identities identities;
+    private final Revocations revocations;
     private final RateLimiter limits;
     private final ProblemWriter problems;
 
-    AuthenticationFilter(TokenDecoder tokens, RateLimiter limits, ProblemWriter problems) {
-        this.tokens = tokens;
+    AuthenticationFilter(
+            Identities identities,
+            Revocations revocations,
+            RateLimiter limits,
+            ProblemWriter problems) {
+        this.identities = identities;
+        this.revocations = revocations;
         this.limits = limits;
         this.problems = problems;
     }
@@ -56,17 +58,7 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                                                     decide(identity, exchange, chain);
                                             case Permit.Later(var delay) ->
                                                     problems.tooManyRequests(exchange, delay);
-                                            case Permit.AccountClosed _ ->
-                                                    decide(former(exchange), exchange, chain);
                                         }));
-    }
-
-    /// Browsers also send the cookie of a deleted account, and public pages must not fail then.
-    private static Identity former(ServerWebExchange exchange) {
-        var request = exchange.getRequest();
-        return BearerToken.of(request) == null && PublicPaths.include(request)
-                ? new Anonymous()
-                : new InvalidToken();
     }
 
     private Mono<Identity> identify(ServerWebExchange exchange) {
@@ -80,43 +72,24 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
         }
         var token = BearerToken.of(request);
         if (token != null) {
-            return verify(token);
+            return identities.verify(token);
         }
         var cookie = AccessCookie.of(request);
         return cookie == null ? Mono.just(new Anonymous()) : verifyCookie(exchange, cookie);
     }
 
-    /// Browsers also send the cookie when it has expired, and public pages must not fail then.
+    /// Browsers also send the cookie when it has expired or was revoked, and public pages must not
+    /// fail then.
     private Mono<Identity> verifyCookie(ServerWebExchange exchange, String cookie) {
         var request = exchange.getRequest();
         var verified =
                 AccessCookie.isSameOrigin(request)
-                        ? verify(cookie)
+                        ? identities.verify(cookie)
                         : Mono.<Identity>just(new CrossSiteRequest());
         return verified.map(identity ->
                 identity instanceof Customer || !PublicPaths.include(request)
                         ? identity
                         : new Anonymous());
-    }
-
-    private Mono<Identity> verify(String token) {
-        var cached = tokens.cached(token);
-        if (cached != null) {
-            return Mono.just(customer(cached));
-        }
-        return Mono.fromCallable(() -> customer(tokens.decode(token)))
-                .subscribeOn(Schedulers.boundedElastic())
-                .onErrorResume(
-                        JwtException.class,
-                        failure ->
-                                Mono.just(
-                                        failure instanceof BadJwtException
-                                                ? new InvalidToken()
-                                                : new KeysUnavailable()));
-    }
-
-    private static Identity customer(Jwt token) {
-        return token.getSubject() == null ? new InvalidToken() : new Customer(token.getSubject());
     }
 
     /// Rejected callers are limited, too: they may be guessing tokens. The photos of a page would
@@ -126,7 +99,7 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
             return Mono.just(new Permit.Granted());
         }
         var isPhoto = PublicPaths.isPhoto(exchange.getRequest());
-        var customer = identity instanceof Customer(var id) && !isPhoto ? id : null;
+        var customer = identity instanceof Customer known && !isPhoto ? known.id() : null;
         return limits.acquire(
                         isLogin(exchange),
                         List.of(RateLimiter.Client.of(exchange.getRequest(), customer)))
@@ -136,9 +109,10 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
     private Mono<Void> decide(
             Identity identity, ServerWebExchange exchange, GatewayFilterChain chain) {
         return switch (identity) {
-            case Customer(var id) -> {
-                if (deletesAccount(exchange)) {
-                    exchange.getResponse().beforeCommit(() -> closeIfDeleted(exchange, id));
+            case Customer(var token) -> {
+                exchange.getAttributes().put(AccessToken.VERIFIED, token);
+                if (mayRevokeTokens(exchange)) {
+                    exchange.getResponse().beforeCommit(revocations::read);
                 }
                 yield chain.filter(withAuthorization(exchange));
             }
@@ -161,17 +135,11 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
         };
     }
 
-    private static boolean deletesAccount(ServerWebExchange exchange) {
-        var request = exchange.getRequest();
-        return request.getMethod().equals(HttpMethod.DELETE)
-                && request.getURI().getRawPath().equals("/api/users/me");
-    }
-
-    private Mono<Void> closeIfDeleted(ServerWebExchange exchange, String customer) {
-        var status = exchange.getResponse().getStatusCode();
-        return status != null && status.is2xxSuccessful()
-                ? limits.closeAccount(customer)
-                : Mono.empty();
+    /// This gateway learns the effect of such a request before its client does, and the others
+    /// learn it within a second.
+    private static boolean mayRevokeTokens(ServerWebExchange exchange) {
+        return Upstream.of(exchange).service() == UpstreamService.USER_SERVICE
+                && !exchange.getRequest().getMethod().equals(HttpMethod.GET);
     }
 
     /// Services expect the token in the `Authorization` header.

@@ -1,14 +1,23 @@
 package com.winemall.gateway.authentication;
 
-/// What a request's access token says about the caller.
-sealed interface Identity {
+import java.util.Objects;
+import org.springframework.security.oauth2.jwt.Jwt;
 
-    record Customer(String id) implements Identity {}
+/// What a request's access token says about the caller.
+public sealed interface Identity {
+
+    /// @param token verified, and with a subject
+    record Customer(Jwt token) implements Identity {
+
+        public String id() {
+            return Objects.requireNonNull(token.getSubject());
+        }
+    }
 
     /// There is no token.
     record Anonymous() implements Identity {}
 
-    /// The token is expired, malformed, or signed by another party.
+    /// The token is expired, revoked, malformed, or signed by another party.
     record InvalidToken() implements Identity {}
 
     /// The token is in a cookie, but another site started the request.

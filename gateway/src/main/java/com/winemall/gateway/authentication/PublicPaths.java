@@ -9,7 +9,7 @@ import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
 /// Requests that need no access token.
-final class PublicPaths {
+public final class PublicPaths {
 
     private static final List<PathPattern> PHOTOS = patterns("/api/products/*/photo/*");
 
@@ -26,6 +26,7 @@ final class PublicPaths {
                     "/api/coupon-campaigns/*/statistics",
                     "/api/fulfilment",
                     "/api/closure",
+                    "/api/live",
                     "/api/login-providers",
                     "/.well-known/**",
                     "/docs/**");
@@ -46,7 +47,7 @@ final class PublicPaths {
 
     private PublicPaths() {}
 
-    static boolean include(ServerHttpRequest request) {
+    public static boolean include(ServerHttpRequest request) {
         var path = request.getPath().pathWithinApplication();
         var method = request.getMethod();
         if (matches(ANY_METHOD, path)) {

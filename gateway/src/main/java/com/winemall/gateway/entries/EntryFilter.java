@@ -4,20 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR;
 
 import com.winemall.gateway.authentication.AccessToken;
-import com.winemall.gateway.problem.ProblemWriter;
 import com.winemall.gateway.ratelimit.RateLimiter;
 import com.winemall.gateway.routing.RequestBodyFilter;
-import com.winemall.tokens.RehearsalToken;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.cloud.gateway.route.Route;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -27,61 +28,46 @@ import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/// Puts every entry into the [EntryQueue] before a route is looked for, and writes its response.
-/// Also entries that cannot be sent in a batch wait there, or they would overtake the others.
+/// Hands each request for an entry or a claim to [Entries] before a route is looked for, and writes
+/// its response. Also requests that cannot be sent in a batch wait in the queue, or they would
+/// overtake the others.
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)
 class EntryFilter implements WebFilter {
 
-    private static final PathPattern PATH =
-            PathPatternParser.defaultInstance.parse("/api/events/*/entries");
-
-    /// Names these requests in metrics and traces, as the route for single entries does.
-    private static final Route ROUTE = route(PATH.getPatternString());
-
-    private static final Route REHEARSAL = route("rehearsal");
-
     private static final int BODY_BYTES_MAX = 256;
+    private static final Pattern BODY =
+            Pattern.compile("\\{\\s*(?:\"quantity\"\\s*:\\s*([1-9]\\d{0,3})\\s*)?}");
 
-    private final EntryQueue queue;
+    private final List<Target> targets = Stream.of(PoolKind.values()).map(Target::of).toList();
+    private final Entries entries;
     private final RequestBodyFilter bodies;
-    private final RehearsalToken rehearsal;
-    private final ProblemWriter problems;
 
-    EntryFilter(
-            EntryQueue queue,
-            RequestBodyFilter bodies,
-            RehearsalToken rehearsal,
-            ProblemWriter problems) {
-        this.queue = queue;
+    EntryFilter(Entries entries, RequestBodyFilter bodies) {
+        this.entries = entries;
         this.bodies = bodies;
-        this.rehearsal = rehearsal;
-        this.problems = problems;
     }
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         var request = exchange.getRequest();
-        if (!request.getMethod().equals(HttpMethod.POST)
-                || !isForEntries(request)
-                || AccessToken.of(request) == null) {
+        if (!request.getMethod().equals(HttpMethod.POST)) {
             return chain.filter(exchange);
         }
-        exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, ROUTE);
+        var target = targets.stream().filter(it -> it.matches(request)).findFirst().orElse(null);
+        var token = target == null ? null : AccessToken.of(request);
+        if (target == null || token == null) {
+            return chain.filter(exchange);
+        }
+        exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, target.route());
         if (!hasShortBody(request.getHeaders())) {
-            // Unread, so that the queue takes little memory.
-            return Mono.fromFuture(queue.add(request, Optional.empty()))
-                    .flatMap(outcome -> respond(exchange, chain, outcome));
+            // The body stays unread, so that the queue takes little memory.
+            return enqueue(exchange, chain, target.kind(), Optional.empty());
         }
         return bodies.read(
                 exchange,
                 (complete, body) ->
-                        enqueue(complete, body)
-                                .flatMap(outcome -> respond(complete, chain, outcome)));
-    }
-
-    private static Route route(String id) {
-        return Route.async().id(id).uri("http://order-service").predicate(_ -> true).build();
+                        enqueue(complete, chain, target.kind(), entryOf(request, token, body)));
     }
 
     private static boolean hasShortBody(HttpHeaders headers) {
@@ -89,31 +75,49 @@ class EntryFilter implements WebFilter {
                 && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
     }
 
-    /// Routes also match with a slash at the end.
-    private static boolean isForEntries(ServerHttpRequest request) {
-        var match = PATH.matchStartOfPath(request.getPath());
-        return match != null && match.getPathRemaining().value().length() <= 1;
-    }
-
-    private Mono<Outcome> enqueue(ServerWebExchange exchange, byte[] body) {
-        var entry = Entry.of(exchange.getRequest(), body, rehearsal);
-        if (entry.filter(Entry::rehearsal).isPresent()) {
-            exchange.getAttributes().put(GATEWAY_ROUTE_ATTR, REHEARSAL);
+    /// Returns empty for an unusual request. It may be right all the same, which its service
+    /// judges.
+    private static Optional<Entry> entryOf(ServerHttpRequest request, String token, byte[] body) {
+        var headers = request.getHeaders();
+        var json = BODY.matcher(body.length == 0 ? "{}" : new String(body, UTF_8));
+        if (!json.matches() || (body.length > 0 && !isJson(headers))) {
+            return Optional.empty();
         }
-        return Mono.fromFuture(queue.add(exchange.getRequest(), entry));
+        return Entry.of(
+                request.getURI().getRawPath(),
+                token,
+                json.group(1) == null ? 1 : Integer.parseInt(json.group(1)),
+                headers.getFirst("Idempotency-Key"),
+                headers.getFirst("Queue-Ticket"));
     }
 
-    private Mono<Void> respond(ServerWebExchange exchange, WebFilterChain chain, Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Response response -> write(exchange, response);
-            case Outcome.Alone(var hasPermit) -> alone(exchange, chain, hasPermit);
-            case Outcome.Again _ -> alone(exchange, chain, true);
-            case Outcome.TooManyRequests(var delay) -> problems.tooManyRequests(exchange, delay);
-            case Outcome.Unavailable _ -> problems.unavailable(exchange);
-        };
+    private static boolean isJson(HttpHeaders headers) {
+        var type = headers.getFirst(HttpHeaders.CONTENT_TYPE);
+        return type != null
+                && (type.equals(MediaType.APPLICATION_JSON_VALUE)
+                        || type.startsWith(MediaType.APPLICATION_JSON_VALUE + ";"));
     }
 
-    /// On another thread than the queue's.
+    private Mono<Void> enqueue(
+            ServerWebExchange exchange,
+            WebFilterChain chain,
+            PoolKind kind,
+            Optional<Entry> entry) {
+        var request = exchange.getRequest();
+        return Mono.fromFuture(
+                        entries.add(
+                                kind,
+                                new Sender(RateLimiter.Client.addressOf(request), false),
+                                entry))
+                .flatMap(outcome ->
+                        outcome instanceof Outcome.Alone(var hasPermit)
+                                ? alone(exchange, chain, hasPermit)
+                                : write(
+                                        entries.response(outcome, request.getURI().getRawPath()),
+                                        exchange.getResponse()));
+    }
+
+    /// Goes on with the routes, on another thread than the queue's.
     private static Mono<Void> alone(
             ServerWebExchange exchange, WebFilterChain chain, boolean hasPermit) {
         if (hasPermit) {
@@ -122,23 +126,35 @@ class EntryFilter implements WebFilter {
         return Mono.defer(() -> chain.filter(exchange)).subscribeOn(Schedulers.parallel());
     }
 
-    private Mono<Void> write(ServerWebExchange exchange, Outcome.Response answer) {
+    private static Mono<Void> write(EntryResponse answer, ServerHttpResponse response) {
         var status = HttpStatusCode.valueOf(answer.status());
-        if (status.isSameCodeAs(HttpStatus.SERVICE_UNAVAILABLE)) {
-            return problems.unavailable(exchange);
-        }
         var body = answer.body().getBytes(UTF_8);
-        var response = exchange.getResponse();
-        response.setStatusCode(status);
         var headers = response.getHeaders();
+        response.setStatusCode(status);
         headers.setAll(answer.headers());
-        headers.set(
-                HttpHeaders.CONTENT_TYPE,
-                status.isError()
-                        ? MediaType.APPLICATION_PROBLEM_JSON_VALUE
-                        : MediaType.APPLICATION_JSON_VALUE);
+        headers.setContentType(
+                status.isError() ? MediaType.APPLICATION_PROBLEM_JSON : MediaType.APPLICATION_JSON);
         headers.setCacheControl("no-store");
         headers.setContentLength(body.length);
         return response.writeWith(Mono.just(response.bufferFactory().wrap(body)));
+    }
+
+    /// @param route names these requests in metrics and traces, as the route for single ones does
+    private record Target(PoolKind kind, PathPattern path, Route route) {
+
+        static Target of(PoolKind kind) {
+            var path = kind.path("*");
+            var service = "http://" + kind.upstream().service().label();
+            return new Target(
+                    kind,
+                    PathPatternParser.defaultInstance.parse(path),
+                    Route.async().id(path).uri(service).predicate(_ -> true).build());
+        }
+
+        /// Routes also match with a slash at the end.
+        boolean matches(ServerHttpRequest request) {
+            var match = path.matchStartOfPath(request.getPath());
+            return match != null && match.getPathRemaining().value().length() <= 1;
+        }
     }
 }

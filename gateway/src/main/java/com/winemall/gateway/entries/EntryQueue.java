@@ -1,68 +1,74 @@
 package com.winemall.gateway.entries;
 
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.server.reactive.ServerHttpRequest;
-import org.springframework.stereotype.Component;
 
 /// Entries in the order of their arrival. One thread sends them, one batch at a time: those that
-/// arrive meanwhile form the next, and an entry that comes alone is sent at once.
-@Component
-class EntryQueue {
+/// arrive meanwhile form the next.
+final class EntryQueue {
 
     private static final Logger log = LoggerFactory.getLogger(EntryQueue.class);
 
-    private static final int BATCH_MAX = 150;
-    private static final int WAITING_MAX = 20_000;
+    /// Redis does nothing else while it decides a batch.
+    private static final int BATCH_MAX = 500;
 
-    /// After so many batches an entry goes alone, and order-service waits as long as it is worth
-    /// it.
-    private static final int ATTEMPTS_MAX = 3;
+    /// With one more entry of the largest size, a batch still fits the largest body that a service
+    /// takes.
+    private static final int BATCH_BYTES_MAX = 230 * 1024;
+
+    private static final int WAITING_MAX = 30_000;
+
+    /// The first entry after a pause waits this long for others. If it is the first of a crowd, its
+    /// service can then tell, and answers the crowd before it starts other work.
+    private static final Duration LINGER = Duration.ofMillis(50);
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /// How long an entry is sent again if its service cannot decide it yet.
+    private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
 
     private final BlockingQueue<Waiting> queue =
             new PriorityBlockingQueue<>(BATCH_MAX, Comparator.comparingLong(Waiting::place));
     private final AtomicLong places = new AtomicLong();
     private final Thread sender =
             Thread.ofPlatform().name("entries").daemon().unstarted(this::sendAll);
+    private final PoolKind kind;
     private final EntryBatches batches;
 
-    EntryQueue(EntryBatches batches, MeterRegistry meters) {
+    EntryQueue(PoolKind kind, EntryBatches batches) {
+        this.kind = kind;
         this.batches = batches;
-        Gauge.builder("winemall.entries.waiting", queue::size)
-                .description("Entries to sale events that wait at the gateway for their turn")
-                .register(meters);
     }
 
     /// @param entry empty if the request cannot be sent in a batch
-    CompletableFuture<Outcome> add(ServerHttpRequest request, Optional<Entry> entry) {
+    CompletableFuture<Outcome> add(Sender from, Optional<Entry> entry) {
         if (queue.size() >= WAITING_MAX) {
-            return CompletableFuture.completedFuture(new Outcome.Unavailable());
+            return CompletableFuture.completedFuture(Outcome.unavailable());
         }
         var outcome = new CompletableFuture<Outcome>();
-        queue.add(new Waiting(places.incrementAndGet(), request, entry, 1, outcome));
+        queue.add(new Waiting(places.incrementAndGet(), from, entry, null, outcome));
         return outcome;
     }
 
-    @PostConstruct
     void start() {
         sender.start();
     }
 
-    @PreDestroy
     void stop() {
         sender.interrupt();
     }
@@ -70,25 +76,45 @@ class EntryQueue {
     private void sendAll() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                List<Waiting> batch = new ArrayList<>(List.of(queue.take()));
-                queue.drainTo(batch, BATCH_MAX - 1);
-                send(batch);
+                send(nextBatch());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
+    private List<Waiting> nextBatch() throws InterruptedException {
+        List<Waiting> batch = new ArrayList<>();
+        int bytes = 0;
+        for (var next = first(); next != null; next = queue.poll()) {
+            // The client of a cancelled entry has gone.
+            if (!next.outcome().isCancelled()) {
+                batch.add(next);
+                bytes += next.entry().map(Entry::bytes).orElse(0);
+            }
+            if (batch.size() == BATCH_MAX || bytes > BATCH_BYTES_MAX) {
+                break;
+            }
+        }
+        return batch;
+    }
+
+    private Waiting first() throws InterruptedException {
+        var first = queue.poll(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        if (first == null) {
+            first = queue.take();
+            LockSupport.parkNanos(LINGER.toNanos());
+        }
+        return first;
+    }
+
     private void send(List<Waiting> batch) {
-        // Its client has gone.
-        batch.removeIf(waiting -> waiting.outcome().isCancelled());
-        long began = System.nanoTime();
         try {
-            var outcomes = batches.send(batch).iterator();
+            var outcomes = batches.send(kind, batch).iterator();
             batch.forEach(waiting -> finish(waiting, outcomes.next()));
         } catch (RuntimeException | Error e) {
             // Behind a service that hangs, the others would each wait for a timeout of their own.
-            if (System.nanoTime() - began >= batches.timeout().toNanos()) {
+            if (e.getCause() instanceof TimeoutException) {
                 queue.drainTo(batch);
             }
             if (!(e instanceof CallNotPermittedException)) {
@@ -97,30 +123,36 @@ class EntryQueue {
                         .addKeyValue("reason", e.toString())
                         .log("no response to entries");
             }
-            batch.forEach(waiting -> waiting.outcome().complete(new Outcome.Unavailable()));
+            batch.forEach(waiting -> waiting.outcome().complete(Outcome.unavailable()));
         }
     }
 
     private void finish(Waiting waiting, Outcome outcome) {
-        if (outcome instanceof Outcome.Again(var after) && waiting.attempt() < ATTEMPTS_MAX) {
+        if (!(outcome instanceof Outcome.Again(var after))) {
+            waiting.outcome().complete(outcome);
+            return;
+        }
+        long now = System.nanoTime();
+        long since = Objects.requireNonNullElse(waiting.repeatedSinceNanos(), now);
+        if (now - since > REPEATED_FOR.toNanos()) {
+            waiting.outcome().complete(Outcome.unavailable());
+        } else {
             CompletableFuture.delayedExecutor(
                             after.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(() -> queue.add(waiting.again()));
-        } else {
-            waiting.outcome().complete(outcome);
+                    .execute(() -> queue.add(waiting.repeated(since)));
         }
     }
 
-    /// @param attempt from 1
+    /// @param repeatedSinceNanos null while the entry has not been sent
     record Waiting(
             long place,
-            ServerHttpRequest request,
+            Sender from,
             Optional<Entry> entry,
-            int attempt,
+            @Nullable Long repeatedSinceNanos,
             CompletableFuture<Outcome> outcome) {
 
-        Waiting again() {
-            return new Waiting(place, request, entry, attempt + 1, outcome);
+        Waiting repeated(long sinceNanos) {
+            return new Waiting(place, from, entry, sinceNanos, outcome);
         }
     }
 }

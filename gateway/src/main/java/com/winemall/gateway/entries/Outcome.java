@@ -1,23 +1,34 @@
 package com.winemall.gateway.entries;
 
+import com.winemall.gateway.problem.GatewayProblem;
+import com.winemall.gateway.problem.ProblemWriter;
 import java.time.Duration;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// What becomes of an entry when it is its turn.
 sealed interface Outcome {
 
-    /// order-service's response to the customer.
-    record Response(int status, Map<String, String> headers, String body) implements Outcome {}
+    /// The service has decided.
+    record Answered(EntryResponse response) implements Outcome {}
 
-    /// It goes the way of any other request.
+    /// The gateway refuses the entry itself.
+    ///
+    /// @param retryAfter null if waiting does not help
+    record Refused(GatewayProblem problem, String detail, @Nullable Duration retryAfter)
+            implements Outcome {}
+
+    /// The entry cannot be decided in a batch, and goes to its service as a single request.
     ///
     /// @param hasPermit whether the rate limits have counted it
     record Alone(boolean hasPermit) implements Outcome {}
 
-    /// It is sent again, and keeps its place.
+    /// The entry is sent again, and keeps its place.
     record Again(Duration after) implements Outcome {}
 
-    record TooManyRequests(Duration delay) implements Outcome {}
-
-    record Unavailable() implements Outcome {}
+    static Refused unavailable() {
+        return new Refused(
+                GatewayProblem.SERVICE_UNAVAILABLE,
+                "Try again in a few seconds",
+                ProblemWriter.RETRY_AFTER);
+    }
 }

@@ -2,6 +2,8 @@ package com.winemall.gateway.pages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -12,6 +14,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
+import org.springframework.http.MediaType;
+import org.springframework.http.MediaTypeFactory;
 import org.springframework.web.util.HtmlUtils;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,11 +35,17 @@ final class Bundle {
     private static final String ENGLISH = "en";
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    private static final int COMPRESSED_MAX = 100;
+
+    /// A crowd asks for the same document, which is compressed once.
+    private final Cache<Variant, Content> compressed =
+            Caffeine.newBuilder().maximumSize(COMPRESSED_MAX).executor(Runnable::run).build();
+
     /// By entry point and language.
     private final Map<List<String>, String> documents = new HashMap<>();
 
     private final Map<String, String> entryPoints = new HashMap<>();
-    private final Map<String, Content> assets = new HashMap<>();
+    private final Map<String, Asset> assets = new HashMap<>();
 
     /// @param settings attributes of the documents: see [ShopSettings]
     /// @param seller named at the foot of each page
@@ -49,7 +59,10 @@ final class Bundle {
                     JSON.readValue(read(files, entryPoint + ".json"), Metafile.class).outputs();
             for (var output : outputs.keySet()) {
                 var asset = nameOf(output);
-                assets.put(asset, new Content(read(files, "assets/" + asset)));
+                var type = MediaTypeFactory.getMediaType(asset).orElse(MediaType.APPLICATION_JSON);
+                assets.put(
+                        asset,
+                        new Asset(type.toString(), new Content(read(files, "assets/" + asset))));
             }
             for (var language : List.of(KOREAN, ENGLISH)) {
                 documents.put(
@@ -76,10 +89,14 @@ final class Bundle {
         var language =
                 acceptLanguage != null && acceptLanguage.startsWith(KOREAN) ? KOREAN : ENGLISH;
         var document = Objects.requireNonNull(documents.get(List.of(entryPoint, language)));
-        return new Content(document.replace("<title>WineMall</title>", head).getBytes(UTF_8));
+        return compressed.get(
+                new Variant(document, head),
+                _ ->
+                        new Content(
+                                document.replace("<title>WineMall</title>", head).getBytes(UTF_8)));
     }
 
-    @Nullable Content asset(String name) {
+    @Nullable Asset asset(String name) {
         return assets.get(name);
     }
 
@@ -124,6 +141,11 @@ final class Bundle {
             throw new UncheckedIOException(e);
         }
     }
+
+    /// @param type its media type
+    record Asset(String type, Content content) {}
+
+    private record Variant(String document, String head) {}
 
     /// esbuild's description of what it wrote.
     private record Metafile(Map<String, Output> outputs) {}

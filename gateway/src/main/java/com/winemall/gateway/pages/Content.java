@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
@@ -30,10 +31,19 @@ final class Content {
         return bytes.toByteArray();
     }
 
+    /// @param accepted the header `Accept-Encoding`
+    static boolean takesGzip(@Nullable String accepted) {
+        return accepted != null && accepted.contains("gzip");
+    }
+
+    /// The caller must not change them.
+    byte[] bytes(boolean isGzipped) {
+        return isGzipped ? gzipped : plain;
+    }
+
     Mono<ServerResponse> answer(ServerRequest request, ServerResponse.BodyBuilder response) {
         response.header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
-        var accepted = request.headers().firstHeader(HttpHeaders.ACCEPT_ENCODING);
-        return accepted != null && accepted.contains("gzip")
+        return takesGzip(request.headers().firstHeader(HttpHeaders.ACCEPT_ENCODING))
                 ? response.header(HttpHeaders.CONTENT_ENCODING, "gzip").bodyValue(gzipped)
                 : response.bodyValue(plain);
     }

@@ -5,6 +5,7 @@ import static org.springframework.web.reactive.function.server.RequestPredicates
 
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.springframework.boot.reactor.netty.NettyRouteProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ClassPathResource;
@@ -14,17 +15,15 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.MediaTypeFactory;
 import org.springframework.web.reactive.function.server.RequestPredicate;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
-import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
 /// Serves the storefront and the operators' console. Each has one document for all its pages: what
-/// to show is decided in the browser, by the address. Only its [Head] differs.
+/// to show is decided in the browser, by the address. Only its [Head] and its [Preloads] differ.
 @Configuration(proxyBeanMethods = false)
 class PageRoutes {
 
@@ -48,6 +47,7 @@ class PageRoutes {
     /// Unknown paths below these get a problem document instead of a page.
     private static final RequestPredicate NOT_PAGES =
             path("/api/**")
+                    .or(path(Bundle.ASSETS + "**"))
                     .or(path("/docs/**"))
                     .or(path("/.well-known/**"))
                     .or(path("/actuator/**"));
@@ -55,9 +55,16 @@ class PageRoutes {
     private final Supplier<Bundle> bundle;
     private final String paymentPolicy;
     private final Heads heads;
+    private final Preloads preloads;
 
-    PageRoutes(PageSettings settings, ShopSettings shop, ShopView seller, Heads heads) {
+    PageRoutes(
+            PageSettings settings,
+            ShopSettings shop,
+            ShopView seller,
+            Heads heads,
+            Preloads preloads) {
         this.heads = heads;
+        this.preloads = preloads;
         var origins = settings.paymentOrigins();
         paymentPolicy =
                 origins.isEmpty()
@@ -80,11 +87,15 @@ class PageRoutes {
     }
 
     @Bean
+    NettyRouteProvider assets() {
+        return new AssetRoutes(bundle);
+    }
+
+    @Bean
     RouterFunction<ServerResponse> pages() {
         var reading = methods(HttpMethod.GET, HttpMethod.HEAD);
         var routes =
                 RouterFunctions.route()
-                        .route(reading.and(path(Bundle.ASSETS + "{name}")), this::asset)
                         .route(
                                 reading.and(path("/console/barcodes/{digits:[0-9]{10}}")),
                                 PageRoutes::barcode);
@@ -115,7 +126,7 @@ class PageRoutes {
     }
 
     private Mono<ServerResponse> page(ServerRequest request, String page, String entryPoint) {
-        return heads.html(page, request)
+        return Mono.zip(heads.html(page, request), preloads.html(page, request), String::concat)
                 .flatMap(head -> document(request, entryPoint, HttpStatus.OK, head))
                 .switchIfEmpty(Mono.defer(() -> notFound(request, entryPoint)));
     }
@@ -133,23 +144,8 @@ class PageRoutes {
                                 "Content-Security-Policy",
                                 entryPoint.equals(Bundle.PAYMENT) ? paymentPolicy : POLICY)
                         .varyBy(HttpHeaders.ACCEPT_LANGUAGE)
-                        .cacheControl(CacheControl.noCache());
+                        .cacheControl(CacheControl.noCache().cachePrivate());
         var languages = request.headers().firstHeader(HttpHeaders.ACCEPT_LANGUAGE);
         return bundle.get().document(entryPoint, head, languages).answer(request, response);
-    }
-
-    private Mono<ServerResponse> asset(ServerRequest request) {
-        var name = request.pathVariable("name");
-        var content = bundle.get().asset(name);
-        if (content == null) {
-            return Mono.error(new ResponseStatusException(HttpStatus.NOT_FOUND));
-        }
-        var response =
-                ServerResponse.ok()
-                        .contentType(
-                                MediaTypeFactory.getMediaType(name)
-                                        .orElse(MediaType.APPLICATION_JSON))
-                        .cacheControl(FOREVER);
-        return content.answer(request, response);
     }
 }

@@ -27,6 +27,10 @@ public enum GatewayProblem {
         this.title = title;
     }
 
+    public int status() {
+        return status.value();
+    }
+
     /// The problem for a status that the framework chose.
     static GatewayProblem of(HttpStatusCode status) {
         return Stream.of(values())

@@ -12,7 +12,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class ProblemWriter {
 
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
+    /// Sent with every 503.
+    public static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
     private final JsonMapper json;
 
@@ -44,7 +45,7 @@ public class ProblemWriter {
         return write(exchange, GatewayProblem.SERVICE_UNAVAILABLE, "Try again in a few seconds");
     }
 
-    byte[] document(GatewayProblem problem, String detail, String path) {
+    public byte[] document(GatewayProblem problem, String detail, String path) {
         return json.writeValueAsBytes(
                 new Document(
                         "about:blank",
@@ -56,8 +57,12 @@ public class ProblemWriter {
     }
 
     private static void retryAfter(ServerWebExchange exchange, Duration wait) {
-        long seconds = Math.max(1, Math.ceilDiv(wait.toMillis(), 1000));
-        exchange.getResponse().getHeaders().set(HttpHeaders.RETRY_AFTER, Long.toString(seconds));
+        exchange.getResponse().getHeaders().set(HttpHeaders.RETRY_AFTER, seconds(wait));
+    }
+
+    /// The value of `Retry-After` for this time.
+    public static String seconds(Duration wait) {
+        return Long.toString(Math.max(1, Math.ceilDiv(wait.toMillis(), 1000)));
     }
 
     private record Document(

@@ -6,7 +6,6 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.ScriptOutputType;
-import io.lettuce.core.SetArgs;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.codec.StringCodec;
@@ -17,10 +16,10 @@ import jakarta.annotation.PreDestroy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
@@ -38,8 +37,8 @@ class TokenBuckets {
 
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
-    /// Known to the script.
-    private static final String CLOSED = "CLOSED";
+    /// The hash tag keeps all buckets on one node of a Redis cluster.
+    private static final String PREFIX = "{limits}:";
 
     private final RateLimitSettings settings;
     private final String script;
@@ -62,30 +61,30 @@ class TokenBuckets {
 
     /// For each of some requests, takes one token from all its buckets, or none.
     ///
-    /// @param keys the buckets
-    /// @param arguments as the script expects them
-    /// @return for each request the microseconds until there are enough tokens; 0 if they were
-    ///   taken; -1 if a bucket is closed
-    Mono<List<Long>> take(List<String> keys, List<String> arguments) {
-        return call(commands ->
-                commands.eval(
-                        script,
-                        ScriptOutputType.MULTI,
-                        keys.toArray(String[]::new),
-                        arguments.toArray(String[]::new)));
-    }
-
-    /// Nothing can be taken from the bucket for this time.
-    Mono<String> close(String key, Duration time) {
-        return call(commands -> commands.set(key, CLOSED, SetArgs.Builder.px(time)));
-    }
-
-    private <T> Mono<T> call(
-            Function<RedisAsyncCommands<String, String>, CompletionStage<T>> command) {
+    /// @return for each request the time until there are enough tokens; zero if they were taken
+    Mono<List<Duration>> take(List<List<Limit>> requests) {
         var commands = redis;
-        return commands == null
-                ? Mono.error(() -> new RedisConnectionException("not connected yet"))
-                : Mono.fromCompletionStage(() -> command.apply(commands));
+        if (commands == null) {
+            return Mono.error(() -> new RedisConnectionException("not connected yet"));
+        }
+        List<String> keys = new ArrayList<>();
+        List<String> arguments = new ArrayList<>();
+        for (var limits : requests) {
+            for (var limit : limits) {
+                keys.add(PREFIX + limit.key());
+                arguments.add(Long.toString(limit.microsPerToken()));
+                arguments.add(Integer.toString(limit.size().burst()));
+            }
+        }
+        requests.forEach(limits -> arguments.add(Integer.toString(limits.size())));
+        return Mono.fromCompletionStage(() ->
+                        commands.<List<Long>>eval(
+                                script,
+                                ScriptOutputType.MULTI,
+                                keys.toArray(String[]::new),
+                                arguments.toArray(String[]::new)))
+                .map(waits ->
+                        waits.stream().map(it -> Duration.of(it, ChronoUnit.MICROS)).toList());
     }
 
     /// Lettuce reconnects by itself, but does not repeat the first attempt.

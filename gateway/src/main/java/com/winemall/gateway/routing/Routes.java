@@ -46,7 +46,7 @@ class Routes {
 
     @Bean
     RouteLocator routeLocator() {
-        add(ORDER_SERVICE, LIVE, "/api/orders/live");
+        add(ORDER_SERVICE, LIVE, "/api/orders/live", "/api/live");
         add(ORDER_ORCHESTRATOR, ORDINARY, "/api/orders/*/timeline");
         add(ORDER_SERVICE, PAYMENT, "/api/orders/*/payment", "/api/orders/*/payment-*");
         add(ORDER_SERVICE, PAYMENT, "/api/payments/notifications");
@@ -72,6 +72,7 @@ class Routes {
         add(PRODUCT_SERVICE, OPERATIONS, "/api/products/imports");
         add(PRODUCT_SERVICE, ORDINARY, "/api/products/**", "/api/factory/**");
         add(PRODUCT_SERVICE, ORDINARY, "/api/replenishments/**");
+        add(COUPON_SERVICE, ENTRY, Routes::isPost, "/api/coupon-campaigns/*/claims");
         add(COUPON_SERVICE, ORDINARY, "/api/coupon-campaigns/**", "/api/coupons/**");
         add(USER_SERVICE, CREDENTIALS, Routes::isPost, "/api/users");
         add(USER_SERVICE, CREDENTIALS, "/api/auth/**");

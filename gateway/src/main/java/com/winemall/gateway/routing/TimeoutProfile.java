@@ -8,7 +8,7 @@ public enum TimeoutProfile {
     CREDENTIALS,
     /// Waits for the payment provider and for the stock to be committed.
     PAYMENT,
-    /// Entering a sale event, with thousands of others.
+    /// Entering a sale event or claiming a coupon, with thousands of others.
     ENTRY,
     /// With `Prefer: wait`: the timeout comes on top of the seconds the client asked for.
     WAITING,
@@ -19,6 +19,7 @@ public enum TimeoutProfile {
     EXPORT,
     /// OpenAPI documents, which a service generates on the first request.
     DOCUMENTS,
-    /// The handshake of a WebSocket.
+    /// What the gateway reads to keep open pages up to date. Their own connections end at the
+    /// gateway.
     LIVE
 }

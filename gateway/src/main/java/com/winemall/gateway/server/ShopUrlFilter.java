@@ -30,7 +30,7 @@ class ShopUrlFilter implements WebFilter {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         var request = exchange.getRequest();
         return chain.filter(
-                shop != null && isFor(shop, request)
+                shop != null && isFor(shop, request) && !isAt(shop, request)
                         ? exchange.mutate().request(at(shop, request)).build()
                         : exchange);
     }
@@ -38,6 +38,11 @@ class ShopUrlFilter implements WebFilter {
     private static boolean isFor(URI shop, ServerHttpRequest request) {
         var host = request.getHeaders().getFirst(HttpHeaders.HOST);
         return shop.getHost().equalsIgnoreCase(host) || shop.getAuthority().equalsIgnoreCase(host);
+    }
+
+    private static boolean isAt(URI shop, ServerHttpRequest request) {
+        return shop.getScheme().equals(request.getURI().getScheme())
+                && shop.getAuthority().equals(request.getHeaders().getFirst(HttpHeaders.HOST));
     }
 
     private static ServerHttpRequest at(URI shop, ServerHttpRequest request) {

@@ -9,6 +9,7 @@ import static org.springframework.http.HttpStatus.PAYMENT_REQUIRED;
 import static org.springframework.http.HttpStatus.SERVICE_UNAVAILABLE;
 import static org.springframework.http.HttpStatus.UNAUTHORIZED;
 
+import com.winemall.gateway.FakeFeed;
 import com.winemall.gateway.Tokens;
 import com.winemall.test.CallRoles;
 import java.io.IOException;
@@ -43,7 +44,6 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 import tools.jackson.core.type.TypeReference;
@@ -142,7 +142,7 @@ final class FakeShop {
     final List<String> refused = new CopyOnWriteArrayList<>();
 
     private final Map<String, String> keys = new ConcurrentHashMap<>();
-    private final Sinks.Many<String> changes = Sinks.many().multicast().directBestEffort();
+    private final FakeFeed feed = new FakeFeed();
     private final DisposableServer server;
 
     FakeShop(int port) {
@@ -152,9 +152,11 @@ final class FakeShop {
                         .host("127.0.0.1")
                         .port(port)
                         .route(routes ->
-                                routes.ws(
-                                                "/api/orders/live",
-                                                (_, out) -> out.sendString(changes.asFlux()))
+                                routes.ws("/live-feed", feed::serve)
+                                        .get(
+                                                "/revocations",
+                                                (_, response) ->
+                                                        response.sendString(Mono.just("[]")))
                                         .route(_ -> true, api))
                         .bindNow();
     }
@@ -396,10 +398,10 @@ final class FakeShop {
         return Mono.delay(Duration.ofMillis(500)).then(Mono.defer(() -> session(login)));
     }
 
-    private static Mono<ServerResponse> session(Duration lifetime) {
+    private Mono<ServerResponse> session(Duration lifetime) {
         var expiry = Instant.now().plus(lifetime);
         var lasting = lifetime.isZero() ? lifetime : Duration.ofDays(30);
-        var access = Tokens.until(expiry, "a-customer");
+        var access = Tokens.until(expiry, FakeReleases.CUSTOMER, role);
         return ServerResponse.noContent()
                 .cookie(cookie("access", access, "/", lifetime).httpOnly(true).build())
                 .cookie(cookie("refresh", "r", "/api/session", lasting).httpOnly(true).build())
@@ -553,6 +555,7 @@ final class FakeShop {
         boolean hasCoupon = !order.get("discount").equals(0L);
         boolean hasPaid = "PREPARING".equals(order.get("status"));
         order.put("status", status);
+        order.put("updatedAt", Instant.now().toString());
         if (reason != null) {
             order.put("reason", reason);
         }
@@ -587,7 +590,7 @@ final class FakeShop {
             }
             default -> {}
         }
-        say(Map.of("type", "order", "id", order.get("id"), "status", status));
+        say(Map.of("type", "order", "id", order.get("id"), "status", status, "order", order));
         return order;
     }
 
@@ -610,14 +613,14 @@ final class FakeShop {
         timelines.get(text(order, "id")).add(entry);
     }
 
-    /// Number of open WebSockets.
-    int listeners() {
-        return changes.currentSubscriberCount();
+    /// Whether a page of the customer is connected.
+    boolean isListenedTo() {
+        return feed.has(FakeReleases.CUSTOMER);
     }
 
     /// Sends a change to all open pages.
     void say(Map<String, Object> change) {
-        changes.tryEmitNext(JSON.writeValueAsString(change));
+        feed.send(FakeReleases.CUSTOMER, change);
     }
 
     private Mono<ServerResponse> ownOrders(ServerRequest request) {

@@ -2,6 +2,7 @@ package com.winemall.gateway.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.gateway.Tokens;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
@@ -19,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.web.util.HtmlUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// How the files of the pages are served. [StorefrontIT] tests the pages themselves.
 @ShopTest
@@ -42,7 +46,7 @@ class PageRoutesIT {
 
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.headers().firstValue("Content-Type")).contains("text/html");
-        assertThat(page.headers().firstValue("Cache-Control")).contains("no-cache");
+        assertThat(page.headers().firstValue("Cache-Control")).contains("no-cache, private");
         assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
                 .contains("default-src 'none'", "frame-ancestors 'none'", "script-src 'self'")
                 .doesNotContain("unsafe", "https:");
@@ -105,7 +109,7 @@ class PageRoutesIT {
 
         assertThat(assets).hasSizeGreaterThanOrEqualTo(2);
         assertThat(document).contains("/assets/" + language).doesNotContain("/assets/" + other);
-        assertThat(size).isLessThan(45_700);
+        assertThat(size).isLessThan(46_500);
     }
 
     @ParameterizedTest
@@ -139,6 +143,56 @@ class PageRoutesIT {
 
         assertThat(bodies).singleElement().asString().contains("\"remaining\":43");
         assertThat(shop.releases.looks).hasValueBetween(1, 30);
+    }
+
+    @Test
+    void a_visitors_headers_do_not_change_what_the_others_get() throws Exception {
+        shop.open();
+        var odd =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/events/open"))
+                        .headers("Sec-Fetch-Site", "same-origin", "Accept", "image/png");
+        HTTP.send(odd.build(), BodyHandlers.discarding());
+
+        assertThat(text(get("/api/events/open", "Sec-Fetch-Site", "same-origin")))
+                .contains("\"remaining\":43");
+    }
+
+    @Test
+    void a_refusal_is_not_shared() throws Exception {
+        shop.open();
+        assertThat(get("/api/events/new", "Sec-Fetch-Site", "same-origin").statusCode())
+                .isEqualTo(404);
+        shop.releases.add("new", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofHours(1));
+
+        assertThat(get("/api/events/new", "Sec-Fetch-Site", "same-origin").statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void the_document_of_a_release_has_what_its_page_shows() throws Exception {
+        shop.open();
+        var release = shop.releases.events.get("open");
+        release.put("name", "</script> & more");
+
+        var visitors = answersIn(text(get("/events/open", "Accept", BROWSER)));
+        var members = answersIn(text(get("/events/open", "Cookie", "access=" + Tokens.of("kim"))));
+
+        assertThat(visitors.propertyNames())
+                .containsExactly(
+                        "/api/closure",
+                        "/api/events/open",
+                        "/api/fulfilment",
+                        "/api/products/" + release.get("productId"));
+        assertThat(visitors.path("/api/events/open").path("name").asString())
+                .isEqualTo("</script> & more");
+        assertThat(members.propertyNames())
+                .containsAll(visitors.propertyNames())
+                .contains("/api/stores");
+    }
+
+    static JsonNode answersIn(String document) {
+        var element = Pattern.compile("id=\"answers\"[^>]*>(.*?)</script>").matcher(document);
+        return JsonMapper.shared().readTree(element.results().findFirst().orElseThrow().group(1));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.WebSocketRoute;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -257,7 +259,7 @@ class StorefrontIT {
         page.navigate(address + "/orders/RESERVED");
         assertThat(page.getByText("3rd")).isVisible();
 
-        await().until(() -> shop.listeners() > 0);
+        await().until(() -> shop.isListenedTo());
         shop.change(shop.orders.get("RESERVED"), "NOTPAYED", null);
 
         assertThat(heading(page, "2 bottles are set aside for you")).isVisible();
@@ -286,6 +288,56 @@ class StorefrontIT {
         assertThat(shop.releases.requests).hasValueLessThan(5);
         page.reload();
         assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+    }
+
+    @Test
+    void a_connected_page_follows_a_release_and_wins_without_a_request(Page page) {
+        logIn(page);
+        page.navigate("about:blank");
+        await().until(() -> !shop.isListenedTo());
+        List<String> requests = new CopyOnWriteArrayList<>();
+        page.onRequest(request -> requests.add(request.url()));
+        page.navigate(address + "/events/open");
+        page.waitForCondition(shop::isListenedTo);
+
+        shop.releases.events.get("open").put("remaining", 12);
+        assertThat(page.locator(".stock b")).hasText("12");
+        button(page, "Order one bottle").click();
+
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(requests)
+                .noneMatch(url -> url.contains("/api/") && !url.contains("/api/addresses"));
+    }
+
+    @Test
+    void a_page_that_cannot_connect_polls_obeys_retry_after_and_enters_with_a_request(Page page) {
+        logIn(page);
+        page.routeWebSocket("**/live", WebSocketRoute::close);
+        List<Instant> polls = new CopyOnWriteArrayList<>();
+        page.route(
+                "**/api/events/open",
+                route -> {
+                    polls.add(Instant.now());
+                    assertThat(route.request().headers()).containsEntry("priority", "u=7");
+                    if (polls.size() == 1) {
+                        route.fulfill(
+                                new Route.FulfillOptions()
+                                        .setStatus(503)
+                                        .setHeaders(Map.of("Retry-After", "3")));
+                    } else {
+                        route.resume();
+                    }
+                });
+        page.navigate(address + "/events/open");
+
+        shop.releases.events.get("open").put("remaining", 12);
+        assertThat(page.locator(".stock b")).hasText("12");
+        page.unroute("**/api/events/open");
+        button(page, "Order one bottle").click();
+
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(Duration.between(polls.get(0), polls.get(1)))
+                .isGreaterThan(Duration.ofSeconds(3));
     }
 
     @Test
@@ -351,7 +403,7 @@ class StorefrontIT {
         button(page, "Join the line as 31st").click();
         assertThat(page.getByText("7th")).isVisible();
 
-        await().until(() -> shop.listeners() > 0);
+        await().until(() -> shop.isListenedTo());
         shop.say(Map.of("type", "queue", "id", "sold-out", "status", "WAITING", "position", 3));
 
         assertThat(page.getByText("3rd")).isVisible();

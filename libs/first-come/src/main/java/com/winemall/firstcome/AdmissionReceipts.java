@@ -16,6 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 
 /// Signed receipts (JWS, ES256) with which a customer can prove their place in the [AdmissionLog].
@@ -31,6 +34,8 @@ public class AdmissionReceipts {
     private static final String ACTION =
             "Set it to a private JWK on the curve P-256 with a kid, the same for all instances";
     private static final JOSEObjectType TYPE = new JOSEObjectType("place-receipt+jwt");
+
+    private static final int WARM_UP_SIGNATURES = 150;
 
     private final ECKey key;
     private final ECDSASigner signer;
@@ -53,6 +58,18 @@ public class AdmissionReceipts {
         }
     }
 
+    /// The first signatures of a JVM take ten times as long as later ones, and the first winners of
+    /// a release would wait for them. These are thrown away.
+    @EventListener(ApplicationReadyEvent.class)
+    void warmUp() {
+        Thread.ofPlatform()
+                .name("receipts-warm-up")
+                .daemon()
+                .start(() ->
+                        IntStream.range(0, WARM_UP_SIGNATURES)
+                                .forEach(_ -> signed(new JWTClaimsSet.Builder().build())));
+    }
+
     /// @param admission with a number
     public String receipt(Admission admission) {
         var claims =
@@ -64,6 +81,10 @@ public class AdmissionReceipts {
                         .claim("arrivedAt", admission.arrivedAt().toString())
                         .claim("admittedAt", Objects.toString(admission.admittedAt()))
                         .build();
+        return signed(claims);
+    }
+
+    private String signed(JWTClaimsSet claims) {
         var header =
                 new JWSHeader.Builder(JWSAlgorithm.ES256).type(TYPE).keyID(key.getKeyID()).build();
         var receipt = new SignedJWT(header, claims);

@@ -4,18 +4,21 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.Entry.Changed;
 import com.winemall.starter.FreshIds;
+import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.messaging.Outage;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.TransientDataAccessException;
 
 /// Admits people to pools. Redis decides in one round trip, and a refusal needs no database. An
 /// admission is returned only after PostgreSQL has stored it.
@@ -25,6 +28,8 @@ import java.util.concurrent.locks.LockSupport;
 /// admission that was decided before the exception is stored by a [ReconcilerWorker], and a
 /// repeated request returns it.
 public class AdmissionService {
+
+    private static final Logger log = LoggerFactory.getLogger(AdmissionService.class);
 
     /// Codes of the scripts for which the request is repeated here.
     private static final String NOT_READY = "NOT_READY";
@@ -92,6 +97,9 @@ public class AdmissionService {
     /// @param arrivals at most some hundred: Redis does nothing else meanwhile
     /// @return one for each arrival
     public List<Attempt> attempt(UUID poolId, List<Arrival> arrivals) {
+        if (arrivals.isEmpty()) {
+            return List.of();
+        }
         var entered = scripts.enter(poolId, arrivals, this::newTicket);
         var entries = entered.entries();
         var refusals = write(entries);
@@ -120,39 +128,48 @@ public class AdmissionService {
         return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
     }
 
-    /// Runs the code of [#attempt] with a pool that exists only in Redis and only meanwhile. A
-    /// quarter of the arrivals is admitted, and nothing is stored.
-    public List<Attempt> rehearse(List<Arrival> arrivals) {
-        var poolId = ids.next();
-        var pool =
-                new PoolRow(
-                        poolId,
-                        Math.ceilDiv(arrivals.size(), 4),
-                        0,
-                        1,
-                        false,
-                        0,
-                        Instant.EPOCH,
-                        null,
-                        PoolState.OPEN,
-                        null,
-                        1);
+    /// Stores the entries with one commit. If that fails for another reason than an outage, each is
+    /// stored alone, so that an entry with an error fails only its own person.
+    ///
+    /// @return why entries were not stored, by their ids
+    private Map<String, String> write(List<Entry> entries) {
         try {
-            scripts.rebuild(pool, 0, 0);
-            scripts.finish(pool);
-            var entered = scripts.enter(poolId, arrivals, this::newTicket);
-            scripts.stored(poolId, entered.entries(), Set.of());
-            var replies = entered.replies().iterator();
-            return arrivals.stream()
-                    .map(it -> attempt(replies.next(), it.person(), Map.of()))
-                    .toList();
-        } finally {
-            scripts.delete(poolId);
+            return writeTogether(entries);
+        } catch (RuntimeException e) {
+            if (entries.size() == 1 || isOutage(e)) {
+                throw e;
+            }
+            Map<String, String> refusals = new HashMap<>();
+            entries.forEach(entry -> refusals.putAll(writeAlone(entry)));
+            return refusals;
         }
     }
 
-    /// @return why PostgreSQL refused entries, by their ids
-    private Map<String, String> write(List<Entry> entries) {
+    /// An entry that fails stays in the pool's stream, where a [ReconcilerWorker] finds it.
+    private Map<String, String> writeAlone(Entry entry) {
+        try {
+            return writeTogether(List.of(entry));
+        } catch (RuntimeException e) {
+            if (isOutage(e)) {
+                throw e;
+            }
+            log.atError()
+                    .addKeyValue("pool", entry.poolId())
+                    .addKeyValue("entry", entry.id())
+                    .setCause(e)
+                    .log("entry not stored; will be retried");
+            return Map.of(entry.id(), "FAILED");
+        }
+    }
+
+    /// Whether every entry would fail in this way at the moment.
+    static boolean isOutage(RuntimeException failure) {
+        return failure instanceof GroupCommit.Overloaded
+                || failure instanceof TransientDataAccessException
+                || Outage.isCauseOf(failure);
+    }
+
+    private Map<String, String> writeTogether(List<Entry> entries) {
         var results = writer.write(entries).iterator();
         Map<String, String> refusals = new HashMap<>();
         entries.forEach(

@@ -26,6 +26,7 @@ import org.springframework.context.annotation.Import;
     ConsistencyMonitor.class,
     Departures.class,
     DirtyPools.class,
+    EntryBatches.class,
     EntryWriter.class,
     JdbcAdmissions.class,
     JdbcPools.class,

@@ -637,27 +637,6 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_rehearsal_admits_and_refuses_but_leaves_nothing() {
-        var arrivals = TestPools.people(8).stream().map(TestPools::arrival).toList();
-
-        var results =
-                service.rehearse(arrivals).stream()
-                        .map(it -> ((Attempt.Decided) it).result())
-                        .toList();
-
-        assertThat(results.subList(2, 8)).containsOnly(new AdmissionResult.SoldOut());
-        var pool = ((AdmissionResult.Admitted) results.get(1)).admission().poolId();
-        assertThat(redis.keys("*" + pool + "*")).isEmpty();
-        assertThat(rows.find(pool)).isEmpty();
-        assertThat(
-                        jdbc.sql("select from place where pool_id = :id")
-                                .param("id", pool)
-                                .query()
-                                .listOfRows())
-                .isEmpty();
-    }
-
-    @Test
     void a_pool_admits_only_while_it_is_open() {
         var soon = Instant.now().plusMillis(2_000);
         var terms = terms(5);

@@ -37,7 +37,11 @@ public final class TokenDecoder implements JwtDecoder {
     private static final Logger log = LoggerFactory.getLogger(TokenDecoder.class);
 
     private static final int CACHED_TOKENS_MAX = 20_000;
-    private static final Duration TOKEN_CACHE_TIME = Duration.ofMinutes(5);
+
+    /// As long as an access token lives, so that the click of a page that has waited for a release
+    /// needs no signature check.
+    private static final Duration TOKEN_CACHE_TIME = Duration.ofMinutes(15);
+
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
 
     private static final Duration KEY_CACHE_TIME = Duration.ofMinutes(15);
@@ -92,7 +96,7 @@ public final class TokenDecoder implements JwtDecoder {
                 : null;
     }
 
-    static JwtDecoder verifier(JWKSource<SecurityContext> keys, Clock clock) {
+    private static JwtDecoder verifier(JWKSource<SecurityContext> keys, Clock clock) {
         var processor = new DefaultJWTProcessor<SecurityContext>();
         processor.setJWSKeySelector(new JWSVerificationKeySelector<>(JWSAlgorithm.RS256, keys));
         // Spring's validators check the claims.

@@ -2,6 +2,7 @@ package com.winemall.notification.mail;
 
 import com.winemall.notification.mail.MailClaims.Attempt;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.outbox.Rush;
 import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,6 +43,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
     private final MailMetrics metrics;
     private final Backoff backoff;
     private final RetryTemplate retries;
+    private final Rush rush;
 
     MailSender(
             MailClaims mails,
@@ -52,7 +54,8 @@ class MailSender extends LeasedCalls<ClaimedMail> {
             MailSettings settings,
             MailMetrics metrics,
             Clock clock,
-            Backoff backoff) {
+            Backoff backoff,
+            Rush rush) {
         super("mails", CALLS_MAX, settings.lease(), clock);
         this.mails = mails;
         this.writer = writer;
@@ -61,6 +64,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         this.results = results;
         this.metrics = metrics;
         this.backoff = backoff;
+        this.rush = rush;
         this.retries =
                 new RetryTemplate(
                         RetryPolicy.builder()
@@ -72,9 +76,10 @@ class MailSender extends LeasedCalls<ClaimedMail> {
                                 .build());
     }
 
+    /// Mails wait while the sagas of a crowd run, and keep their order.
     @Override
     protected List<ClaimedMail> lease(Instant now, Instant until, int max) {
-        return mails.claim(max);
+        return rush.isOn() ? List.of() : mails.claim(max);
     }
 
     @Override

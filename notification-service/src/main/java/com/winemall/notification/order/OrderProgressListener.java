@@ -1,6 +1,5 @@
 package com.winemall.notification.order;
 
-import com.winemall.contracts.Message;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.notification.mail.Addressee;
@@ -9,7 +8,9 @@ import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
 import com.winemall.settings.Merchant;
 import com.winemall.starter.messaging.BatchListener;
+import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,10 +25,14 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
 
     private static final String SOURCE = "order-service";
 
+    /// Within this time most winners of a release have gone on to the payment provider.
+    private static final Duration CHECKOUT = Duration.ofSeconds(30);
+
     private final Mails mails;
     private final MailSettings settings;
     private final Merchant merchant;
     private final NewOrderRecipients recipients;
+    private final Rush rush;
     private final Clock clock;
 
     OrderProgressListener(
@@ -35,22 +40,25 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
             MailSettings settings,
             Merchant merchant,
             NewOrderRecipients recipients,
+            Rush rush,
             Clock clock) {
         super(Topics.ORDER_EVENTS, "orders");
         this.mails = mails;
         this.settings = settings;
         this.merchant = merchant;
         this.recipients = recipients;
+        this.rush = rush;
         this.clock = clock;
     }
 
     @Override
-    public boolean listensFor(Class<? extends Message> type) {
-        return type != OrderEvent.OrderPlaced.class;
-    }
-
-    @Override
     protected void handle(List<OrderEvent> events) {
+        // The winners of a release can pay sooner if no mails are sent meanwhile.
+        rush.observe(
+                only(OrderEvent.OrderPlaced.class, events).stream()
+                        .filter(it -> it.eventId() != null)
+                        .count(),
+                CHECKOUT);
         mails.settle(
                 events.stream()
                         .flatMap(OrderProgressListener::settled)

@@ -68,6 +68,18 @@ class MailSenderIT {
     }
 
     @Test
+    void mails_wait_while_a_crowd_is_served() {
+        try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
+            sender.rush.observe(100, Duration.ofSeconds(1));
+            database.write(mails(1));
+
+            await().atMost(Duration.ofSeconds(20)).until(() -> !gateway.received().isEmpty());
+
+            assertThat(sender.rush.isOn()).isFalse();
+        }
+    }
+
+    @Test
     void instances_at_the_same_table_never_send_one_mail_twice() {
         var settings = settings(Map.of("per-second", "10000"));
         var other = new TestEmailGateway();

@@ -3,6 +3,7 @@ package com.winemall.notification.mail;
 import com.winemall.notification.mail.MailClaims.Attempt;
 import com.winemall.notification.mail.template.TestEmails;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.outbox.Rush;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -23,6 +24,7 @@ final class TestSender implements AutoCloseable {
     }
 
     final MeterRegistry meters = new SimpleMeterRegistry();
+    final Rush rush = new Rush();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final GroupCommit<ClaimedMail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
@@ -48,7 +50,8 @@ final class TestSender implements AutoCloseable {
                         settings,
                         metrics,
                         Clock.systemUTC(),
-                        new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4));
+                        new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4),
+                        rush);
         starts.start();
         results.start();
         sender.start();

@@ -2,32 +2,26 @@ package com.winemall.order.audit;
 
 import com.winemall.starter.audit.AuditFacts;
 import com.winemall.starter.audit.Invariant;
-import com.winemall.starter.outbox.Rush;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
 class OrderAudit {
 
-    /// What the audit of the whole shop compares with the sagas. That of an admission may start
-    /// only after a [Rush].
+    /// What the audit of the whole shop compares with the sagas.
     @Bean
     AuditFacts orderStatuses() {
         return new AuditFacts(
                 "orders",
                 """
-                select id, status, reason,
-                       case when status = 'PENDING' and event_id is not null
-                            then updated_at + interval '%d seconds'
-                            else updated_at end as updated_at,
+                select id, status, reason, updated_at,
                        (select sum((line ->> 'quantity')::integer)
                         from jsonb_array_elements(lines) as line) as units
                 from customer_order
                 where id > :after
                 order by id
                 limit :limit
-                """
-                        .formatted(Rush.DELAY_MAX.toSeconds()));
+                """);
     }
 
     /// What the audit of the whole shop compares with the stock. An allocation counts as OPEN while

@@ -161,11 +161,6 @@ public final class Order {
         return order;
     }
 
-    /// The saga may hear of this new order that much later, and is not asked again before.
-    public void allowForDelay(Duration delay) {
-        dueAt = Objects.requireNonNull(dueAt).plus(delay);
-    }
-
     private static Order pending(Placement placement, List<LineItem> lines, OrderTimes times) {
         var order =
                 new Order(

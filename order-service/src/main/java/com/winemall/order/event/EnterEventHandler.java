@@ -8,11 +8,9 @@ import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.Arrival;
 import com.winemall.firstcome.Attempt;
 import com.winemall.starter.FreshIds;
-import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,13 +21,10 @@ public class EnterEventHandler {
 
     private static final String INELIGIBLE = "ineligible";
 
-    /// So many entries at once are a [Rush].
-    private static final int CROWD = 16;
-
     private final Eligibility eligibility;
     private final AdmissionService admissions;
     private final EntryResults results;
-    private final Rush rush;
+
     private final FreshIds ids;
     private final Clock clock;
 
@@ -37,56 +32,64 @@ public class EnterEventHandler {
             Eligibility eligibility,
             AdmissionService admissions,
             EntryResults results,
-            Rush rush,
             FreshIds ids,
             Clock clock) {
         this.eligibility = eligibility;
         this.admissions = admissions;
         this.results = results;
-        this.rush = rush;
+
         this.ids = ids;
         this.clock = clock;
     }
 
+    /// Waits until the entry is decided.
+    ///
     /// @return empty if the customer is not eligible
     public Optional<AdmissionResult> handle(EnterEvent entry) {
-        var event = entry.event();
-        if (event.status() != EventStatus.OPEN) {
-            return Optional.of(
-                    told(
-                            entry,
-                            event.status().isOver()
-                                    ? new AdmissionResult.Closed()
-                                    : new AdmissionResult.NotOpen()));
-        }
-        if (!isEligible(entry)) {
-            admissions.count(event.id().value(), INELIGIBLE);
-            results.publish(result(entry, EntryOutcome.INELIGIBLE, null));
-            return Optional.empty();
-        }
-        return Optional.of(told(entry, admissions.enter(event.id().value(), arrival(entry))));
-    }
-
-    /// Whether the entry is one for [#handleAll].
-    public boolean isForPool(EnterEvent entry) {
-        return entry.event().status() == EventStatus.OPEN && isEligible(entry);
+        return isForPool(entry)
+                ? Optional.of(
+                        told(entry, admissions.enter(entry.event().id().value(), arrival(entry))))
+                : refuse(entry);
     }
 
     /// Decides about entries of one event together, in their order.
     ///
-    /// @return one for each entry
-    public List<Attempt> handleAll(EventId event, List<EnterEvent> entries) {
-        if (entries.size() >= CROWD) {
-            rush.goesOn();
-        }
-        var attempts =
-                admissions.attempt(event.value(), entries.stream().map(this::arrival).toList());
-        return IntStream.range(0, entries.size())
-                .mapToObj(i ->
-                        attempts.get(i) instanceof Attempt.Decided(var answer)
-                                ? new Attempt.Decided(told(entries.get(i), answer))
-                                : attempts.get(i))
+    /// @return one for each entry; empty if its customer is not eligible
+    public List<Optional<Attempt>> handleAll(EventId event, List<EnterEvent> entries) {
+        var arrivals = entries.stream().filter(this::isForPool).map(this::arrival).toList();
+        var attempts = admissions.attempt(event.value(), arrivals).iterator();
+        return entries.stream()
+                .map(entry ->
+                        isForPool(entry)
+                                ? Optional.of(told(entry, attempts.next()))
+                                : refuse(entry).<Attempt>map(Attempt.Decided::new))
                 .toList();
+    }
+
+    private boolean isForPool(EnterEvent entry) {
+        return entry.event().status() == EventStatus.OPEN && isEligible(entry);
+    }
+
+    /// Returns empty if the event is open, and the customer is not eligible.
+    private Optional<AdmissionResult> refuse(EnterEvent entry) {
+        var status = entry.event().status();
+        if (status == EventStatus.OPEN) {
+            admissions.count(entry.event().id().value(), INELIGIBLE);
+            results.publish(result(entry, EntryOutcome.INELIGIBLE, null));
+            return Optional.empty();
+        }
+        return Optional.of(
+                told(
+                        entry,
+                        status.isOver()
+                                ? new AdmissionResult.Closed()
+                                : new AdmissionResult.NotOpen()));
+    }
+
+    private Attempt told(EnterEvent entry, Attempt attempt) {
+        return attempt instanceof Attempt.Decided(var answer)
+                ? new Attempt.Decided(told(entry, answer))
+                : attempt;
     }
 
     private boolean isEligible(EnterEvent entry) {

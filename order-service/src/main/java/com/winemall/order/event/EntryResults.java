@@ -6,6 +6,7 @@ import com.winemall.starter.FreshIds;
 import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.MessagesNotSent;
 import com.winemall.starter.messaging.Outgoing;
+import com.winemall.starter.outbox.Rush;
 import com.winemall.starter.worker.Worker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -40,14 +41,16 @@ class EntryResults extends Worker {
 
     private final MessagePublisher publisher;
     private final FreshIds ids;
+    private final Rush rush;
     private final BlockingQueue<EntryDecided> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final LongAdder overflowed = new LongAdder();
     private final Counter dropped;
 
-    EntryResults(MessagePublisher publisher, FreshIds ids, MeterRegistry meters) {
+    EntryResults(MessagePublisher publisher, FreshIds ids, Rush rush, MeterRegistry meters) {
         super("entry-results");
         this.publisher = publisher;
         this.ids = ids;
+        this.rush = rush;
         this.dropped =
                 Counter.builder("winemall.event.results.dropped")
                         .description("entry results that were not sent")
@@ -73,6 +76,7 @@ class EntryResults extends Worker {
                     if (isRunning() && queue.size() < BATCH_MAX) {
                         LockSupport.parkNanos(LINGER.toNanos());
                     }
+                    awaitEndOfRush();
                     queue.drainTo(batch, BATCH_MAX - 1);
                     send(batch);
                 }
@@ -80,6 +84,13 @@ class EntryResults extends Worker {
             } finally {
                 batch.clear();
             }
+        }
+    }
+
+    /// The results wait for the end of a [Rush], as long as the queue has room for them.
+    private void awaitEndOfRush() {
+        while (isRunning() && rush.isOn() && queue.size() < QUEUE_MAX / 2) {
+            LockSupport.parkNanos(LINGER.toNanos());
         }
     }
 

@@ -23,7 +23,6 @@ import com.winemall.order.ordering.OrderBatches;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -49,7 +48,7 @@ class EventAdmissions implements PoolOwner {
     private final EntryResults results;
     private final LiveBroadcast broadcast;
     private final Outbox outbox;
-    private final Rush rush;
+
     private final OrderTimes times;
     private final Clock clock;
 
@@ -61,7 +60,6 @@ class EventAdmissions implements PoolOwner {
             EntryResults results,
             LiveBroadcast broadcast,
             Outbox outbox,
-            Rush rush,
             OrderTimes times,
             Clock clock) {
         this.cache = cache;
@@ -71,7 +69,7 @@ class EventAdmissions implements PoolOwner {
         this.results = results;
         this.broadcast = broadcast;
         this.outbox = outbox;
-        this.rush = rush;
+
         this.times = times;
         this.clock = clock;
     }
@@ -79,11 +77,7 @@ class EventAdmissions implements PoolOwner {
     @Override
     public Map<Admission, String> admitted(List<Admission> admissions) {
         var now = clock.instant();
-        var placed = admissions.stream().map(admission -> order(admission, now)).toList();
-        if (rush.isOn()) {
-            placed.forEach(order -> order.allowForDelay(Rush.DELAY_MAX));
-        }
-        orders.placeInRush(placed);
+        orders.place(admissions.stream().map(admission -> order(admission, now)).toList());
         // The others were admitted at once and got the result in the response.
         var served = admissions.stream().filter(Admission::fromQueue).toList();
         tell(served, "ADMITTED", now);

@@ -47,9 +47,6 @@ public interface SaleEvents {
     /// Events whose admissions are not all stored.
     List<SaleEvent> withOpenPools();
 
-    /// The id of an event that is scheduled to start within this time.
-    Optional<EventId> startingBetween(Instant from, Instant until);
-
     /// Newest first.
     ///
     /// @param after id of the event before the first one; null for the start

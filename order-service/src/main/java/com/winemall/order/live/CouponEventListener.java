@@ -11,7 +11,7 @@ import java.time.Clock;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Forwards results of coupon claims to the customers' sessions.
+/// Forwards results of coupon claims to the customers' open pages.
 @Component
 class CouponEventListener extends BatchListener<CouponEvent> {
 
@@ -27,7 +27,7 @@ class CouponEventListener extends BatchListener<CouponEvent> {
     /// Skips old events: a replayed topic has many.
     @Override
     protected void handle(List<CouponEvent> events) {
-        var since = clock.instant().minus(LiveSettings.RECENT);
+        var since = clock.instant().minus(Feeds.RECENT);
         broadcast.announce(
                 events.stream()
                         .map(CouponEventListener::update)

@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.core.Order;
 import com.winemall.order.core.OrderStatus;
 import com.winemall.order.live.Frame.Kind;
+import com.winemall.order.ordering.web.OrderView;
 import java.util.List;
 import java.util.UUID;
 
@@ -22,7 +23,8 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                         order.status().name(),
                         order.reason() == null ? null : order.reason().name(),
                         order.position() == null ? null : order.position().longValue(),
-                        order.updatedAt()));
+                        order.updatedAt(),
+                        OrderView.of(order)));
     }
 
     UUID subject() {

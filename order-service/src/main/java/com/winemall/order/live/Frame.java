@@ -1,6 +1,7 @@
 package com.winemall.order.live;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.winemall.order.ordering.web.OrderView;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +12,25 @@ import org.jspecify.annotations.Nullable;
 /// @param reason why an order ended
 /// @param position in the queue, from 1
 /// @param at time of the change
+/// @param order the whole order after a change, so that a page need not ask for it
 public record Frame(
         Kind type,
         UUID id,
         String status,
         @Nullable String reason,
         @Nullable Long position,
-        Instant at) {
+        Instant at,
+        @Nullable OrderView order) {
+
+    public Frame(
+            Kind type,
+            UUID id,
+            String status,
+            @Nullable String reason,
+            @Nullable Long position,
+            Instant at) {
+        this(type, id, status, reason, position, at, null);
+    }
 
     public enum Kind {
         @JsonProperty("order")

@@ -6,7 +6,7 @@ import java.util.Collection;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Sends updates to the instances that have the customers' sessions. A lost one is not repeated;
+/// Sends updates to the instances that feed the customers' pages. A lost one is not repeated;
 /// clients get the current state when they connect.
 @Component
 public class LiveBroadcast implements NotificationListener {
@@ -14,12 +14,12 @@ public class LiveBroadcast implements NotificationListener {
     private static final String CHANNEL = "news";
 
     private final PostgresNotifications notifications;
-    private final LiveSessions sessions;
+    private final Feeds feeds;
     private final JsonMapper json = JsonMapper.builder().build();
 
-    LiveBroadcast(PostgresNotifications notifications, LiveSessions sessions) {
+    LiveBroadcast(PostgresNotifications notifications, Feeds feeds) {
         this.notifications = notifications;
-        this.sessions = sessions;
+        this.feeds = feeds;
     }
 
     /// Takes effect with the commit of the transaction under way.
@@ -34,6 +34,6 @@ public class LiveBroadcast implements NotificationListener {
 
     @Override
     public void received(String notice) {
-        sessions.changed(json.readValue(notice, CustomerUpdate.class));
+        feeds.send(json.readValue(notice, CustomerUpdate.class));
     }
 }

@@ -7,7 +7,10 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Id;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.ordering.Orders;
 import com.winemall.starter.worker.Worker;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -21,13 +24,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Reads orders for all sessions of this instance, on one thread and one connection. Many clients
-/// that reconnect at once are thus served by a few queries.
+/// Reads orders for all feeds of this instance, on one thread and one connection. Many pages that
+/// reconnect at once are thus served by a few queries.
 final class OrderReader extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(OrderReader.class);
@@ -41,25 +43,31 @@ final class OrderReader extends Worker {
 
     private final JdbcClient jdbc;
     private final LiveSettings settings;
-    private final LiveMetrics meters;
+    private final Orders orders;
+    private final Counter reads;
     private final Clock clock;
-    private final LiveSessions sessions;
+    private final Feeds feeds;
 
     /// Orders that have changed, and customers whose current orders are wanted.
     private final BlockingQueue<Id<?>> requests = new LinkedBlockingQueue<>();
 
     OrderReader(
             JdbcClient jdbc,
+            Orders orders,
             LiveSettings settings,
-            LiveMetrics meters,
+            MeterRegistry meters,
             Clock clock,
-            LiveSessions sessions) {
+            Feeds feeds) {
         super("live-reader");
         this.jdbc = jdbc;
         this.settings = settings;
-        this.meters = meters;
+        this.orders = orders;
+        this.reads =
+                Counter.builder("winemall.live.reads")
+                        .description("queries for the orders of customers with open pages")
+                        .register(meters);
         this.clock = clock;
-        this.sessions = sessions;
+        this.feeds = feeds;
     }
 
     void request(OrderId order) {
@@ -89,7 +97,7 @@ final class OrderReader extends Worker {
             readCurrent(only(CustomerId.class, batch));
             readChanged(only(OrderId.class, batch));
         } catch (RuntimeException e) {
-            log.atWarn().setCause(e).log("reading orders for live sessions failed; retrying");
+            log.atWarn().setCause(e).log("reading orders for open pages failed; retrying");
             requests.addAll(batch);
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
@@ -99,52 +107,43 @@ final class OrderReader extends Worker {
         return ids.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /// Reads what a new session is sent: the orders under way, and those that changed recently.
+    /// Reads what a page is sent when it connects: the orders under way, and those that changed
+    /// recently.
     private void readCurrent(List<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
         }
-        meters.read();
-        var found =
-                jdbc
-                        .sql(
-                                """
-                                select %1$s
-                                from unnest(:customers::uuid[]) as wanted (customer)
-                                cross join lateral (
-                                    select %1$s
-                                    from customer_order
-                                    where customer_id = customer
-                                      and (status not in ('DELIVERED', 'COLLECTED', 'STOCK_OUT',
-                                                          'TIMEOUT', 'CANCELLED')
-                                           or updated_at > :since)
-                                    order by id desc
-                                    limit :each
-                                ) as shown
-                                order by id
-                                """
-                                        .formatted(COLUMNS))
-                        .param("customers", texts(customers, CustomerId::value))
-                        .param("since", utc(clock.instant().minus(LiveSettings.RECENT)))
-                        .param("each", settings.snapshotMax())
-                        .query(OrderReader::update)
-                        .list()
-                        .stream()
-                        .collect(Collectors.groupingBy(CustomerUpdate::customerId));
-        customers.forEach(
-                customer -> sessions.current(customer, found.getOrDefault(customer, List.of())));
-    }
-
-    private void readChanged(List<OrderId> orders) {
-        if (orders.isEmpty()) {
-            return;
-        }
-        meters.read();
-        jdbc.sql("select " + COLUMNS + " from customer_order where id = any(:ids::uuid[])")
-                .param("ids", texts(orders, OrderId::value))
+        reads.increment();
+        jdbc.sql(
+                        """
+                        select %1$s
+                        from unnest(:customers::uuid[]) as wanted (customer)
+                        cross join lateral (
+                            select %1$s
+                            from customer_order
+                            where customer_id = customer
+                              and (status not in ('DELIVERED', 'COLLECTED', 'STOCK_OUT',
+                                                  'TIMEOUT', 'CANCELLED')
+                                   or updated_at > :since)
+                            order by id desc
+                            limit :each
+                        ) as shown
+                        order by id
+                        """
+                                .formatted(COLUMNS))
+                .param("customers", texts(customers, CustomerId::value))
+                .param("since", utc(clock.instant().minus(Feeds.RECENT)))
+                .param("each", settings.snapshotMax())
                 .query(OrderReader::update)
                 .list()
-                .forEach(sessions::changed);
+                .forEach(feeds::send);
+    }
+
+    private void readChanged(List<OrderId> changed) {
+        if (!changed.isEmpty()) {
+            reads.increment();
+            orders.findAll(Set.copyOf(changed)).forEach(feeds::changed);
+        }
     }
 
     private static CustomerUpdate update(ResultSet row, int number) throws SQLException {

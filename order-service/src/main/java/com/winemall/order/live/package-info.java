@@ -1,5 +1,5 @@
-/// Live updates of orders, coupons and queue positions over WebSockets. A client gets the newest
-/// state of each, and never an older one after a newer one.
+/// Sends the changes of customers' orders, queue positions and coupons to the gateways, which have
+/// the connections of the open pages (ADR 52).
 @NullMarked
 package com.winemall.order.live;
 

@@ -81,13 +81,6 @@ public class OrderBatches {
         changeAll(Set.of(), batch -> placed.forEach(batch::place));
     }
 
-    /// Like [#place], but their sagas start when a rush is over.
-    public void placeInRush(Collection<Order> placed) {
-        var batch = batchOf(List.of());
-        placed.forEach(batch::place);
-        store(batch, outbox::addAfterRush);
-    }
-
     /// @return empty if there is no such order
     public <R> Optional<R> change(OrderId id, Function<LockedOrder, R> rule) {
         return change(id, _ -> true, rule);
@@ -132,7 +125,7 @@ public class OrderBatches {
     private <R> R decide(List<Order> locked, Function<OrderBatch, R> rules) {
         var batch = batchOf(locked);
         var result = rules.apply(batch);
-        store(batch, outbox::add);
+        store(batch);
         return result;
     }
 
@@ -143,14 +136,14 @@ public class OrderBatches {
         return new OrderBatch(clock.instant(), settings, ids::next, locked, sources);
     }
 
-    private void store(OrderBatch batch, Consumer<List<Outgoing>> send) {
+    private void store(OrderBatch batch) {
         orders.insert(batch.placedOrders());
         orders.update(batch.changedOrders(), batch.changedPayments());
         extensions.store(batch.changedExtensions());
         reductions.store(batch.changedReductions());
         refunds.store(batch.changedRefunds());
         disputes.store(batch.changedDisputes());
-        send.accept(messages(batch));
+        outbox.add(messages(batch));
         // Before the listeners' slower work: requests on this instance wait for it.
         changes.announce(batch.visiblyChangedOrders());
         listeners.get().forEach(listener -> listener.stored(batch));

@@ -35,7 +35,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.event.history.EntryHistory;
-import com.winemall.order.live.OpenPage;
+import com.winemall.order.live.GatewayFeed;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.Counter;
@@ -456,12 +456,12 @@ class EventIT {
         var replies =
                 batch(
                         List.of(
-                                batched(event, "no token", false),
-                                batched(event, first.token(), false),
-                                batched(unknown, first.token(), false),
-                                batched(event, newGuest().token(), false)));
+                                batched(event, "no token"),
+                                batched(event, first.token()),
+                                batched(unknown, first.token()),
+                                batched(event, newGuest().token())));
 
-        assertThat(replies.get(0)).isEmpty();
+        assertThat(replies.at("/0/response/status").asInt()).isEqualTo(401);
         assertThat(replies.get(2)).isEmpty();
         var admitted = JSON.readTree(replies.at("/1/response/body").asString());
         assertThat(replies.at("/1/response/status").asInt()).isEqualTo(201);
@@ -481,7 +481,11 @@ class EventIT {
                         .formatted(Instant.now().plusSeconds(60));
         admin.put("/api/closure", closure).expect(200);
         try {
-            assertThat(batch(List.of(batched(event, newGuest().token(), false))).get(0)).isEmpty();
+            assertThat(
+                            batch(List.of(batched(event, newGuest().token())))
+                                    .at("/0/response/body")
+                                    .asString())
+                    .contains("SHOP_CLOSED");
             assertThat(enter(event, newGuest()).code()).isEqualTo("SHOP_CLOSED");
         } finally {
             admin.delete("/api/closure");
@@ -491,8 +495,7 @@ class EventIT {
     @Test
     void the_sagas_of_a_crowd_start_when_it_has_its_answers() {
         var event = merchant.opened(plan().quantity(20));
-        var crowd =
-                Stream.generate(() -> batched(event, newGuest().token(), false)).limit(20).toList();
+        var crowd = Stream.generate(() -> batched(event, newGuest().token())).limit(20).toList();
 
         assertThat(batch(crowd))
                 .allSatisfy(it -> assertThat(it.at("/response/status").asInt()).isEqualTo(201));
@@ -501,28 +504,36 @@ class EventIT {
     }
 
     @Test
-    void a_rehearsal_is_due_minutes_before_a_start_and_leaves_no_entry() {
-        var event = merchant.created(plan().quantity(5).startsAt(Instant.now().plusSeconds(300)));
-        await().until(() -> visitor.get("/entry-batches/rehearsal").has("eventId"));
+    void an_entry_that_throws_fails_alone() {
+        var event = merchant.opened(plan().quantity(5));
+        var unlucky = newGuest();
+        jdbc.sql(
+                        "alter table customer_order add constraint unlucky check (customer_id <> '%s')"
+                                .formatted(unlucky.id()))
+                .update();
+        try {
+            var replies =
+                    batch(
+                            Stream.of(newGuest(), unlucky, newGuest())
+                                    .map(guest -> batched(event, guest.token()))
+                                    .toList());
 
-        var replies = batch(Collections.nCopies(4, batched(event, "", true)));
-
-        assertThat(replies)
-                .extracting(it -> it.at("/response/status").asInt())
-                .containsExactly(201, 409, 409, 409);
-        assertThat(statistic(event, "requests")).isZero();
-        assertThat(merchant.view(event).number("remaining")).isEqualTo(5);
-        assertThat(placedOf(event)).isEmpty();
+            assertThat(replies)
+                    .extracting(it -> it.at("/response/status").asInt())
+                    .containsExactly(201, 503, 201);
+        } finally {
+            jdbc.sql("alter table customer_order drop constraint unlucky").update();
+        }
+        assertThat(awaitPlaced(3, event)).as("the entry is stored once it can be").hasSize(3);
     }
 
     private JsonNode batch(List<Map<String, Object>> entries) {
-        return visitor.post("/entry-batches", JSON.writeValueAsString(Map.of("entries", entries)))
+        return visitor.post("/batches/entries", JSON.writeValueAsString(Map.of("entries", entries)))
                 .at("/replies");
     }
 
-    private static Map<String, Object> batched(EventId event, String token, boolean rehearsal) {
-        return Map.of(
-                "eventId", event.toString(), "token", token, "quantity", 1, "rehearsal", rehearsal);
+    private static Map<String, Object> batched(EventId event, String token) {
+        return Map.of("poolId", event.toString(), "token", token, "quantity", 1);
     }
 
     @Test
@@ -1302,11 +1313,11 @@ class EventIT {
                 .until(() -> enter(event, guest), answer -> answer.status() != 503);
     }
 
-    /// An open page that the server knows: a session is registered before its customer's orders are
-    /// read.
-    private OpenPage page(Client guest) {
+    /// An open page that the server knows: a subscription is registered before its customer's
+    /// orders are read.
+    private GatewayFeed page(Client guest) {
         var reads = liveReads.count();
-        var page = OpenPage.at(guest.port(), guest.token());
+        var page = GatewayFeed.at(guest.port(), guest.token());
         await().until(() -> liveReads.count() > reads);
         return page;
     }

@@ -35,7 +35,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// [OrderServiceTest] has the limits of sessions.
+/// What a gateway gets for the customers who have a page open.
 @OrderServiceTest
 class LiveIT {
 
@@ -46,7 +46,7 @@ class LiveIT {
     @AutoClose private final TestTopic<CouponEvent> coupons = TestTopic.open(Topics.COUPON_EVENTS);
     private final CustomerId customer;
     private final String token;
-    private final List<OpenPage> pages = new ArrayList<>();
+    private final List<GatewayFeed> pages = new ArrayList<>();
 
     LiveIT(@LocalServerPort int port, JdbcClient jdbc, MeterRegistry meters) {
         this.port = port;
@@ -59,70 +59,68 @@ class LiveIT {
 
     @AfterEach
     void close() {
-        pages.forEach(OpenPage::close);
+        pages.forEach(GatewayFeed::close);
     }
 
     // Access.
 
     @Test
-    void a_token_is_accepted_as_a_subprotocol() {
-        assertThat(open().protocol()).isEqualTo("bearer");
+    void a_gateway_gets_nothing_for_a_token_that_is_not_valid() {
+        var feed = open(port, "not-a-token");
+        feed.say("subscribe", TestTokens.expired(customer));
+        feed.say("subscribe", TestTokens.foreign(customer));
+        feed.say("subscribe", TestTokens.unsigned(customer));
+
+        assertGetsNoOrderOfTheCustomer(feed);
     }
 
     @Test
-    void a_connection_without_a_valid_token_is_refused() {
-        assertThat(OpenPage.refusal(port)).isEqualTo(401);
-        assertThat(OpenPage.refusal(port, "bearer")).isEqualTo(401);
-        assertThat(OpenPage.refusal(port, "bearer", "not-a-token")).isEqualTo(401);
-        assertThat(OpenPage.refusal(port, "token", token)).isEqualTo(401);
-        assertThat(OpenPage.refusal(port, "bearer", TestTokens.expired(customer))).isEqualTo(401);
-        assertThat(OpenPage.refusal(port, "bearer", TestTokens.foreign(customer))).isEqualTo(401);
-        assertThat(OpenPage.refusal(port, "bearer", TestTokens.unsigned(customer))).isEqualTo(401);
+    void a_subscription_ends_when_its_token_expires() {
+        var expiry = Instant.now().plusSeconds(2);
+        var feed = open(port, TestTokens.customer(customer, expiry.minus(Duration.ofHours(1))));
+
+        await().until(() -> Instant.now().isAfter(expiry));
+
+        assertGetsNoOrderOfTheCustomer(feed);
     }
 
     @Test
-    void a_token_in_a_subprotocol_is_ignored_for_other_requests() {
-        var client = shop.visitor.with("Sec-WebSocket-Protocol", "bearer, " + token);
+    void a_subscription_ends_when_the_gateway_says_so() {
+        var feed = open();
 
-        client.get("/api/orders").expect(401);
-        assertThat(client.get("/api/orders/live").expect(400).header("Content-Type"))
-                .isEqualTo("application/problem+json");
+        feed.say("unsubscribe", customer.toString());
+
+        assertGetsNoOrderOfTheCustomer(feed);
     }
 
-    @Test
-    void a_session_ends_when_its_token_expires() throws Exception {
-        var issuedAt = Instant.now().minus(Duration.ofHours(1)).plusSeconds(3);
+    /// Another customer's order marks the moment at which the frames would have arrived.
+    private void assertGetsNoOrderOfTheCustomer(GatewayFeed feed) {
+        var other = shop.newCustomer();
+        double before = reads();
+        feed.say("subscribe", other.token());
+        await().until(() -> reads() > before);
+        var order = shop.accepted();
+        var campaign = new CampaignId(UUID.randomUUID());
 
-        var page = open(port, TestTokens.customer(customer, issuedAt));
+        coupons.send(new CouponQueued(campaign, other.id(), 1, 1, null, Instant.now()));
 
-        assertThat(page.closed()).isEqualTo(4401);
-    }
-
-    @Test
-    void the_sessions_of_a_customer_are_limited() {
-        open();
-        open();
-        var third = open();
-        await().untilAsserted(
-                        () -> assertThat(OpenPage.refusal(port, "bearer", token)).isEqualTo(429));
-
-        third.close();
-
-        await().untilAsserted(
-                        () -> assertThat(OpenPage.refusal(port, "bearer", token)).isEqualTo(101));
+        feed.awaitFrame("queue", campaign, "WAITING");
+        assertThat(feed.statuses("order", order)).isEmpty();
     }
 
     // Updates.
 
     @Test
-    void a_session_gets_each_change_of_an_order() {
+    void a_page_gets_each_change_of_an_order() {
         var page = open();
         var order = shop.placed();
 
         shop.saga.queue(order, 7);
         var place = page.awaitFrame("queue", order, "RESERVED");
         shop.accept(order);
-        page.awaitFrame("order", order, "NOTPAYED");
+        var payable = page.awaitFrame("order", order, "NOTPAYED");
+        assertThat(payable.get("order"))
+                .isEqualTo(shop.customer.get("/api/orders/" + order).body());
         shop.saga.cancel(order, CancelReason.STOCK_LOST);
         var ended = page.awaitFrame("order", order, "CANCELLED");
 
@@ -135,7 +133,7 @@ class LiveIT {
     }
 
     @Test
-    void a_session_gets_its_own_customers_orders_only() {
+    void a_page_gets_its_own_customers_orders_only() {
         var stranger = open(port, shop.newCustomer().token());
         var page = open();
         var order = shop.placed();
@@ -147,7 +145,7 @@ class LiveIT {
     }
 
     @Test
-    void a_new_session_starts_with_the_current_state() {
+    void a_new_page_starts_with_the_current_state() {
         var open = shop.placed();
         var longGone = shop.placed();
         var justEnded = shop.placed();
@@ -171,7 +169,7 @@ class LiveIT {
     }
 
     @Test
-    void a_new_session_gets_a_limited_number_of_orders_the_newest_first() {
+    void a_new_page_gets_a_limited_number_of_orders_the_newest_first() {
         var orders = Stream.generate(shop::placed).limit(7).toList();
 
         var page = open();
@@ -182,7 +180,7 @@ class LiveIT {
     }
 
     @Test
-    void a_session_gets_coupon_changes_without_the_codes() {
+    void a_page_gets_coupon_changes_without_the_codes() {
         var page = open();
         var campaign = new CampaignId(UUID.randomUUID());
         var at = Instant.now().truncatedTo(ChronoUnit.MICROS);
@@ -207,10 +205,10 @@ class LiveIT {
     // Several instances.
 
     @Test
-    void changes_reach_the_sessions_of_all_instances(@Autowired Environment settings)
+    void changes_reach_the_gateways_of_all_instances(@Autowired Environment settings)
             throws Exception {
         var here = open();
-        OpenPage there;
+        GatewayFeed there;
         try (var another = new AnotherInstance(settings, Map.of())) {
             there = open(another.port(), token);
             var orders = Stream.generate(shop::placed).limit(20).toList();
@@ -229,7 +227,7 @@ class LiveIT {
     }
 
     @Test
-    void an_instance_reads_an_order_once_for_all_its_sessions() {
+    void an_instance_reads_an_order_once_for_all_its_gateways() {
         var one = open();
         var other = open();
         var order = shop.placed();
@@ -239,8 +237,7 @@ class LiveIT {
         for (int i = 0; i < 50; i++) {
             say("%s %s 2".formatted(UUID.randomUUID(), UUID.randomUUID()));
         }
-        // This version of the order is known here already.
-        say("%s %s 2".formatted(order, customer));
+
         var next = changedElsewhere(shop.placed());
         one.awaitFrame("order", next, "STOCK_OUT");
         other.awaitFrame("order", next, "STOCK_OUT");
@@ -274,57 +271,18 @@ class LiveIT {
         page.awaitFrame("order", order, "STOCK_OUT");
     }
 
-    // Clients that misbehave.
-
-    @Test
-    void a_client_that_does_not_read_is_disconnected_and_an_idle_one_is_not() {
-        pages.add(OpenPage.thatDoesNotRead(port, token));
-        var page = open();
-        double before = ended("UNRESPONSIVE");
-
-        var order = shop.placed();
-        shop.accept(order);
-
-        page.awaitFrame("order", order, "NOTPAYED");
-        await().untilAsserted(() -> assertThat(ended("UNRESPONSIVE")).isEqualTo(before + 1));
-
-        // The other session was idle for as long, and has answered its pings.
-        page.awaitFrame("order", shop.accepted(), "NOTPAYED");
-        assertThat(page.isOpen()).isTrue();
-    }
-
-    @Test
-    void a_client_that_sends_too_many_frames_is_disconnected() throws Exception {
-        var page = open();
-        page.say("hello?");
-        page.say(new byte[] {1, 2, 3});
-        page.say("{\"type\":\"subscribe\"}");
-        var order = shop.placed();
-        shop.accept(order);
-        page.awaitFrame("order", order, "NOTPAYED");
-
-        page.say("and");
-
-        assertThat(page.closed()).isEqualTo(1008);
-    }
-
-    @Test
-    void a_client_that_sends_a_long_frame_is_disconnected() throws Exception {
-        var page = open();
-
-        page.say("x".repeat(2_000));
-
-        assertThat(page.closed()).isEqualTo(1009);
-    }
-
     // Helpers.
 
-    private OpenPage open() {
-        return open(port, token);
+    /// Returns when the subscription is known, because the customer's orders are read after that.
+    private GatewayFeed open() {
+        double before = reads();
+        var page = open(port, token);
+        await().until(() -> reads() > before);
+        return page;
     }
 
-    private OpenPage open(int at, String by) {
-        var page = OpenPage.at(at, by);
+    private GatewayFeed open(int at, String by) {
+        var page = GatewayFeed.at(at, by);
         pages.add(page);
         return page;
     }
@@ -368,9 +326,5 @@ class LiveIT {
 
     private double reads() {
         return meters.get("winemall.live.reads").counter().count();
-    }
-
-    private double ended(String why) {
-        return meters.get("winemall.live.closed").tag("reason", why).counter().count();
     }
 }

@@ -11,6 +11,7 @@ import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
+import com.winemall.user.session.Sessions;
 import com.winemall.user.token.AccessTokenIssuer;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -19,18 +20,23 @@ import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.crypto.keygen.KeyGenerators;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Creates thousands of members with access tokens for load tests. They share one random password,
-/// which is hashed once. The gateway has no route to it.
+/// Creates thousands of members with logins for load tests. They share one random password, which
+/// is hashed once. The gateway has no route to it.
 @RestController
 @Profile(LocalMall.PROFILE)
 class LoadTestController {
@@ -41,11 +47,17 @@ class LoadTestController {
     private final RegisterMembersHandler registerMembers;
     private final AccessTokenIssuer accessTokens;
     private final Passwords passwords;
+    private final Sessions sessions;
+    private final TransactionOperations transaction;
 
     LoadTestController(
             RegisterMembersHandler registerMembers,
             AccessTokenIssuer accessTokens,
-            Passwords passwords) {
+            Passwords passwords,
+            Sessions sessions,
+            TransactionOperations transaction) {
+        this.sessions = sessions;
+        this.transaction = transaction;
         this.registerMembers = registerMembers;
         this.accessTokens = accessTokens;
         this.passwords = passwords;
@@ -55,15 +67,29 @@ class LoadTestController {
     @ResponseStatus(HttpStatus.CREATED)
     List<Customer> create(@Valid @RequestBody Wanted wanted) {
         var suffix = HexFormat.of().formatHex(KeyGenerators.secureRandom(5).generateKey());
-        var passwordHash = passwords.hash(RandomToken.next());
+        var password = RandomToken.next();
+        var passwordHash = passwords.hash(password);
         var members =
                 IntStream.rangeClosed(1, wanted.count())
                         .mapToObj(number -> member(number, suffix, passwordHash))
                         .gather(Gatherers.windowFixed(MEMBERS_PER_TRANSACTION))
                         .flatMap(some -> registerMembers.handle(some).stream())
                         .toList();
+        var refreshTokens =
+                logIn(
+                        members.stream()
+                                .limit(Objects.requireNonNullElse(wanted.logins(), 0))
+                                .toList());
         // Signing takes a millisecond for each.
-        return members.parallelStream().map(this::withToken).toList();
+        return members.parallelStream()
+                .map(member -> customer(member, password, refreshTokens.get(member.id())))
+                .toList();
+    }
+
+    private Map<CustomerId, Secret> logIn(List<Member> members) {
+        return transaction.execute(_ ->
+                members.stream()
+                        .collect(Collectors.toMap(Member::id, it -> sessions.open(it.id(), null))));
     }
 
     private static NewMember member(int number, String suffix, String passwordHash) {
@@ -76,15 +102,24 @@ class LoadTestController {
                 true);
     }
 
-    private Customer withToken(Member member) {
+    private Customer customer(Member member, Secret password, @Nullable Secret refreshToken) {
         return new Customer(
                 member.id(),
                 member.email(),
                 member.name(),
+                password,
+                refreshToken,
                 accessTokens.issue(member, member.role(), TOKEN_LIFETIME).value());
     }
 
-    record Wanted(@NotNull @Min(1) @Max(10_000) Integer count) {}
+    /// @param logins how many of them, from the first, also get a refresh token
+    record Wanted(@NotNull @Min(1) @Max(10_000) Integer count, @Nullable @Min(0) Integer logins) {}
 
-    record Customer(CustomerId id, String email, String name, Secret accessToken) {}
+    record Customer(
+            CustomerId id,
+            String email,
+            String name,
+            Secret password,
+            @Nullable Secret refreshToken,
+            Secret accessToken) {}
 }

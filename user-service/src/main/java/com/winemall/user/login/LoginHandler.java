@@ -60,6 +60,11 @@ class LoginHandler {
             case Renewal.Renewed(var customerId, var successor, var beganAtProvider) -> {
                 var member =
                         members.findById(customerId.value()).orElseThrow(LoginHandler::notValid);
+                // A new password may have been stored since the renewal, and a token for this
+                // version of the member would escape its revocation.
+                if (!sessions.isOpen(successor)) {
+                    throw notValid();
+                }
                 // The member has become staff since, and staff log in with their password.
                 if (beganAtProvider && member.role() != Role.CUSTOMER) {
                     sessions.end(successor);

@@ -2,6 +2,7 @@ package com.winemall.user.member;
 
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.user.session.Revocations;
 import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ class LeaveHandler {
     private final Administrators administrators;
     private final FormerMailboxes mailboxes;
     private final MemberEvents events;
+    private final Revocations revocations;
     private final Clock clock;
 
     LeaveHandler(
@@ -29,12 +31,14 @@ class LeaveHandler {
             Administrators administrators,
             FormerMailboxes mailboxes,
             MemberEvents events,
+            Revocations revocations,
             Clock clock) {
         this.members = members;
         this.verifier = verifier;
         this.administrators = administrators;
         this.mailboxes = mailboxes;
         this.events = events;
+        this.revocations = revocations;
         this.clock = clock;
     }
 
@@ -47,6 +51,7 @@ class LeaveHandler {
         if (member.emailConfirmed()) {
             mailboxes.add(new EmailAddress(member.email()));
         }
+        revocations.revoke(member.id(), member.version());
         members.delete(member);
         events.publish(new CustomerLeft(member.id(), lastVersion, clock.instant()));
         log.atInfo().addKeyValue("customerId", member.id()).log("member left");

@@ -96,8 +96,8 @@ class ResetPasswordController {
             tokens.find(body.token(), Purpose.RESET_PASSWORD);
             tokens.deleteAll(member.id());
             member.changePassword(hash);
+            sessions.endAll(member.id(), member.version());
             members.update(member);
-            sessions.endAll(member.id());
             log.atInfo().addKeyValue("customerId", member.id()).log("password reset");
         });
     }

@@ -55,7 +55,7 @@ class UpdateProfileHandler {
         return transaction.execute(_ -> {
             var member = verifier.lock(verified);
             member.changePassword(hash);
-            sessions.endAll(member.id());
+            sessions.endAll(member.id(), member.version());
             tokens.deleteAll(member.id());
             log.atInfo().addKeyValue("customerId", member.id()).log("password changed");
             return apply(update, member);

@@ -41,12 +41,19 @@ public class Sessions {
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
+    private final Revocations revocations;
     private final ServiceSecret secret;
     private final Clock clock;
 
-    Sessions(JdbcClient jdbc, FreshIds ids, ServiceSecret secret, Clock clock) {
+    Sessions(
+            JdbcClient jdbc,
+            FreshIds ids,
+            Revocations revocations,
+            ServiceSecret secret,
+            Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
+        this.revocations = revocations;
         this.secret = secret;
         this.clock = clock;
     }
@@ -119,9 +126,18 @@ public class Sessions {
                 Reason.LOGGED_OUT);
     }
 
-    /// Ends all logins of a member whose password has changed.
+    /// Whether the login of this refresh token goes on.
+    public boolean isOpen(Secret token) {
+        var found = find(token, "");
+        return found != null && found.endedBecause() == null;
+    }
+
+    /// Ends all logins of a member whose password changes, and revokes their access tokens.
+    ///
+    /// @param version of the member before the new password is stored
     @Transactional(propagation = Propagation.MANDATORY)
-    public void endAll(CustomerId customerId) {
+    public void endAll(CustomerId customerId, long version) {
+        revocations.revoke(customerId, version);
         end("customer_id = :key", customerId.value(), Reason.PASSWORD_CHANGED);
     }
 

@@ -18,6 +18,7 @@ import com.winemall.user.member.Members;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.secret.RandomToken;
+import com.winemall.user.session.Revocations;
 import com.winemall.user.session.Sessions;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,6 +41,7 @@ class StaffRoles {
     private final RegisterMembersHandler registerMembers;
     private final MemberEvents events;
     private final Sessions sessions;
+    private final Revocations revocations;
     private final JdbcClient jdbc;
     private final FreshIds ids;
     private final Clock clock;
@@ -50,6 +52,7 @@ class StaffRoles {
             RegisterMembersHandler registerMembers,
             MemberEvents events,
             Sessions sessions,
+            Revocations revocations,
             JdbcClient jdbc,
             FreshIds ids,
             Clock clock) {
@@ -58,6 +61,7 @@ class StaffRoles {
         this.registerMembers = registerMembers;
         this.events = events;
         this.sessions = sessions;
+        this.revocations = revocations;
         this.jdbc = jdbc;
         this.ids = ids;
         this.clock = clock;
@@ -200,6 +204,9 @@ class StaffRoles {
                 .addKeyValue("to", to)
                 .addKeyValue("changedBy", changedBy)
                 .log("role changed");
+        if (member.role() != Role.CUSTOMER) {
+            revocations.revoke(member.id(), member.version());
+        }
         member.changeRole(to);
         members.update(member);
         // Staff log in with their password.

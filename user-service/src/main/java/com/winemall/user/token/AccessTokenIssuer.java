@@ -9,6 +9,7 @@ import com.nimbusds.jwt.SignedJWT;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
+import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
 import com.winemall.user.member.Member;
@@ -24,7 +25,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class AccessTokenIssuer {
 
-    /// Also how long the token of a member who has left, or lost a role, stays valid.
+    /// The gateways refuse a token sooner if it is revoked.
     public static final Duration LIFETIME = Duration.ofMinutes(15);
 
     private final SigningKeyStore keys;
@@ -57,6 +58,7 @@ public class AccessTokenIssuer {
                         .subject(member.id().toString())
                         .claim("name", member.name())
                         .claim("locale", member.locale().code())
+                        .claim(Revocation.VERSION_CLAIM, member.version())
                         .claim("roles", roles(role));
         if (!member.emailConfirmed()) {
             claims.claim("email_verified", false);

@@ -45,7 +45,8 @@ class LoadTestIT {
                         assertThat(created.json()).hasSize(41);
                         var last = created.json().get(40);
                         assertThat(last.propertyNames())
-                                .containsExactlyInAnyOrder("id", "email", "name", "accessToken");
+                                .containsExactlyInAnyOrder(
+                                        "id", "email", "name", "password", "accessToken");
                         assertThat(last.get("email").asString())
                                 .matches("customer-41-[0-9a-f]{10}@example\\.test");
                         clock.advance(Duration.ofMinutes(60));

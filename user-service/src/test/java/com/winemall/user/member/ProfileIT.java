@@ -226,7 +226,9 @@ class ProfileIT {
         assertThat(api.refresh(member.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.refresh(elsewhere).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.login(member.email(), NEW_PASSWORD).status()).isEqualTo(200);
+        assertThat(api.isRevoked(member.accessToken())).isTrue();
+        assertThat(api.isRevoked(api.login(member.email(), NEW_PASSWORD).text("accessToken")))
+                .isFalse();
         assertThat(eventsOf(member)).as("a password is not published").hasSize(1);
     }
 
@@ -344,6 +346,18 @@ class ProfileIT {
         assertThat(next.text("id")).isNotEqualTo(member.id());
         assertThat(api.get("/api/users/me", member.bearer()).outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
+    }
+
+    @Test
+    void leaving_revokes_the_access_tokens_and_a_new_name_does_not() {
+        var member = api.aMember();
+        api.patch("/api/users/me", Map.of("name", "Another"), member.bearer());
+        var newer = api.login(member.email(), PASSWORD).text("accessToken");
+        assertThat(api.isRevoked(member.accessToken())).isFalse();
+
+        assertThat(api.leave(member).status()).isEqualTo(204);
+
+        assertThat(List.of(member.accessToken(), newer)).allMatch(api::isRevoked);
     }
 
     @Test

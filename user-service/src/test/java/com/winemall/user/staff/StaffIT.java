@@ -57,6 +57,21 @@ class StaffIT {
     }
 
     @Test
+    void a_lost_role_revokes_the_access_tokens_and_a_first_one_does_not() {
+        var member = api.aMember();
+        invite(member.email(), "CELLAR");
+        accept(member, events.tokens(member.id()).getLast());
+        var asStaff = api.login(member.email(), PASSWORD).text("accessToken");
+        assertThat(api.isRevoked(member.accessToken())).isFalse();
+
+        assertThat(api.delete("/api/staff/" + member.id(), admin).status()).isEqualTo(204);
+
+        assertThat(api.isRevoked(asStaff)).isTrue();
+        assertThat(api.isRevoked(api.login(member.email(), PASSWORD).text("accessToken")))
+                .isFalse();
+    }
+
+    @Test
     void an_invited_member_gets_the_role_by_following_the_link() throws ParseException {
         var member = api.aMember();
 

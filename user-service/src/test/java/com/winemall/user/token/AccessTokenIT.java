@@ -55,7 +55,15 @@ class AccessTokenIT {
         assertThat(token.verify(new RSASSAVerifier(key))).isTrue();
         assertThat(token.getJWTClaimsSet().getClaims().keySet())
                 .containsExactlyInAnyOrder(
-                        "iss", "sub", "name", "locale", "roles", "email_verified", "iat", "exp");
+                        "iss",
+                        "sub",
+                        "name",
+                        "locale",
+                        "roles",
+                        "ver",
+                        "email_verified",
+                        "iat",
+                        "exp");
         assertThat(token.getJWTClaimsSet().getIssuer()).isEqualTo("winemall");
         assertThat(token.getJWTClaimsSet().getSubject()).isEqualTo(member.id());
         assertThat(token.getJWTClaimsSet().getStringClaim("name")).isEqualTo("Anna");

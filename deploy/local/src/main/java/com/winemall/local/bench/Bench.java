@@ -6,29 +6,19 @@ import com.winemall.local.client.Ledger;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.Offers;
 import com.winemall.local.parts.Parts;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The benchmarks. Each creates its customers, wines and coupons, then measures.
+/// The benchmarks of orders and payments. Each creates its customers, wines and coupons, then
+/// measures.
 public final class Bench {
 
     private static final int CUSTOMERS = 1000;
     private static final int PRODUCTS = 100;
-    private static final int EARLY = 5_000;
-    private static final int LATE = 1_000;
-    private static final int VISITORS_AT_ONCE = 16;
-
-    private static final Duration CONNECTED_BEFORE = Duration.ofSeconds(15);
 
     /// Measured separately: newly loaded code is several times slower.
     private static final int COLD_ORDERS = 2000;
@@ -107,97 +97,6 @@ public final class Bench {
                     sell("one hot product", client, orders, new Purchases(client, customers, hot));
             return allRight;
         }
-    }
-
-    /// Measures entries of a sale event, from the request at the gateway to the answer: first
-    /// customers who are admitted, then customers who come when it is sold out.
-    ///
-    /// @param refused number of entries after the event is sold out
-    /// @param lead from planning the event to its start
-    /// @return whether all answers were as expected
-    public boolean rush(int refused, Duration lead) {
-        var early = Customers.make(EARLY, admin);
-        var late = Customers.make(LATE, admin);
-        var start = Instant.now().plus(lead);
-        try (var client = new EntryClient(gateway, plan(EARLY + LATE, EARLY, start))) {
-            await(start);
-            boolean allRight =
-                    meter.measure(
-                            "entries admitted",
-                            "admitted",
-                            EARLY,
-                            i -> client.enter(early.get(i)).equals("ADMITTED"));
-            allRight &=
-                    meter.measure(
-                            "entries after it is sold out",
-                            "refused",
-                            refused,
-                            i -> client.enter(customer(late, i)).equals("SOLD_OUT"));
-            return allRight;
-        }
-    }
-
-    /// Measures a sale event at which all have its page open and press the button at the start,
-    /// each on a connection of their own. There is a bottle for one in ten.
-    ///
-    /// @param lead from planning the event to its start
-    /// @return whether exactly these were admitted, and all others were told that it is sold out
-    /// @throws IOException if this machine does not allow so many connections
-    public boolean crowd(int people, Duration lead) throws IOException {
-        List<Customer> customers = new ArrayList<>();
-        while (customers.size() < people) {
-            customers.addAll(Customers.make(Math.min(EARLY, people - customers.size()), admin));
-        }
-        int units = Math.ceilDiv(people, 10);
-        var start = Instant.now().plus(lead);
-        var admitted = new AtomicInteger();
-        try (var client = new EntryClient(gateway, plan(people, units, start))) {
-            var visits =
-                    new Load(VISITORS_AT_ONCE, 0)
-                            .run(people, i -> client.openPage(customers.get(i)));
-            var connecting = start.minus(CONNECTED_BEFORE);
-            if (visits.wrong() > 0 || Instant.now().isAfter(connecting)) {
-                out.printf(
-                        "%d pages opened in %d s, %d failed; try a longer --lead%n",
-                        visits.right(), visits.took().toSeconds(), visits.wrong());
-                out.flush();
-                return false;
-            }
-            await(connecting);
-            client.connect(people);
-            await(start);
-            boolean allAnswered =
-                    meter.measure(
-                            "all at once",
-                            "answered",
-                            people,
-                            i -> {
-                                var outcome = client.enter(customers.get(i));
-                                return outcome.equals("ADMITTED")
-                                        ? admitted.incrementAndGet() <= units
-                                        : outcome.equals("SOLD_OUT");
-                            });
-            return allAnswered && admitted.get() == units;
-        }
-    }
-
-    /// @return the event's id
-    private String plan(int customers, int units, Instant start) {
-        var event =
-                offers.plannedEvent("Bench", offers.wine("Bench", units), units, start, Map.of());
-        out.printf(
-                "%d customers, %d clients; sale event %s of %d units starts in %d s%n",
-                customers,
-                load.clients(),
-                event,
-                units,
-                Duration.between(Instant.now(), start).toSeconds());
-        out.flush();
-        return event;
-    }
-
-    private static void await(Instant moment) {
-        Load.awaitMoment(System.nanoTime() + Duration.between(Instant.now(), moment).toNanos());
     }
 
     private boolean place(String kind, OrderClient client, int orders, IntPredicate call) {

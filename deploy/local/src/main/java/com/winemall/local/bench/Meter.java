@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
 final class Meter {
 
     /// Simulators and the fault panel, which do not count as the mall's CPU time.
-    private static final Set<String> OUTSIDE = Set.of("outside", "payments", Parts.FAULT_PANEL);
+    static final Set<String> OUTSIDE = Set.of("outside", "payments", Parts.FAULT_PANEL);
 
     private final Parts parts;
     private final Load load;

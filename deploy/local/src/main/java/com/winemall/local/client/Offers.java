@@ -89,17 +89,20 @@ public final class Offers {
     /// @param quantity of its coupons
     /// @return its id
     public String campaign(String name, int quantity) {
-        return create(
-                "/api/coupon-campaigns",
-                Map.of(
-                        "name",
-                        name,
-                        "discount",
-                        Map.of("type", "AMOUNT", "value", DISCOUNT),
-                        "quantity",
-                        quantity,
-                        "validUntil",
-                        Instant.now().plus(CAMPAIGN_LENGTH).toString()));
+        return campaign(name, quantity, Map.of());
+    }
+
+    /// Adds a campaign.
+    ///
+    /// @param more further fields of the request
+    /// @return its id
+    public String campaign(String name, int quantity, Map<String, Object> more) {
+        Map<String, Object> campaign = new HashMap<>(more);
+        campaign.put("name", name);
+        campaign.put("discount", Map.of("type", "AMOUNT", "value", DISCOUNT));
+        campaign.put("quantity", quantity);
+        campaign.put("validUntil", Instant.now().plus(CAMPAIGN_LENGTH).toString());
+        return create("/api/coupon-campaigns", campaign);
     }
 
     /// Claims a coupon for a customer.

@@ -1,11 +1,13 @@
 package com.winemall.local.command;
 
 import com.winemall.local.bench.Bench;
+import com.winemall.local.bench.CrowdBench;
 import com.winemall.local.bench.Load;
+import com.winemall.local.bench.Sale;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Ledger;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,22 +19,29 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         description =
-                "Measure throughput, latency, CPU and memory for orders, payments or entries of a"
-                        + " sale event.")
+                "Measure throughput, latency, CPU and memory for orders and payments, or a crowd of"
+                        + " open pages at a release or a coupon campaign.")
 public final class BenchCommand implements Callable<Integer> {
+
+    /// A process usually may have 20,000 open files, and a page has two connections at times.
+    private static final int PAGES_MAX = 10_000;
+
+    private static final int PAGES_MIN = 10;
+    private static final int LEAD_MIN = 25;
 
     /// The benchmarks.
     enum Kind {
         ORDERS,
         PAYMENTS,
-        RUSH
+        RELEASE,
+        COUPONS
     }
 
     @Parameters(
             paramLabel = "WHAT",
             arity = "0..1",
             defaultValue = "orders",
-            description = "orders, payments or rush (default: ${DEFAULT-VALUE}).")
+            description = "orders, payments, release or coupons (default: ${DEFAULT-VALUE}).")
     Kind what;
 
     @Option(names = "--clients", description = "Concurrent clients (default: ${DEFAULT-VALUE}).")
@@ -52,41 +61,64 @@ public final class BenchCommand implements Callable<Integer> {
     int orders = 20_000;
 
     @Option(
-            names = "--people",
-            description = "For rush: so many come at once, each on their own connection.")
-    int people;
+            names = "--pages",
+            description =
+                    "For release and coupons: open pages, of which one in ten wins (default: ${DEFAULT-VALUE}).")
+    int pages = PAGES_MAX;
 
     @Option(
             names = "--lead",
             description =
-                    "For rush: seconds from planning the event to its start (default: ${DEFAULT-VALUE}).")
-    int lead = 90;
+                    "For release and coupons: seconds in which the pages arrive (default: ${DEFAULT-VALUE}).")
+    int lead = 180;
+
+    @Option(
+            names = "--memory",
+            description =
+                    "For release and coupons: measure the memory of a page, which collects all garbage before the start.")
+    boolean memory;
 
     @Spec CommandSpec spec;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         var context = Context.current();
-        // With a rate, enough clients to keep it.
-        var load = new Load(people > 0 ? people : Math.max(clients, 2 * rate), rate);
-        var bench =
-                new Bench(
-                        context.parts(),
-                        Addresses.gateway(context.settings()),
-                        context.mall(),
-                        new Ledger(Addresses.PAYMENTS),
-                        context.adminToken(),
-                        load,
-                        spec.commandLine().getOut());
         boolean allRight =
                 switch (what) {
-                    case ORDERS -> bench.orders(warmup, orders);
-                    case PAYMENTS -> bench.payments(warmup, orders);
-                    case RUSH ->
-                            people > 0
-                                    ? bench.crowd(people, Duration.ofSeconds(lead))
-                                    : bench.rush(orders, Duration.ofSeconds(lead));
+                    case ORDERS -> bench(context).orders(warmup, orders);
+                    case PAYMENTS -> bench(context).payments(warmup, orders);
+                    case RELEASE -> crowd(context, Sale.Kind.RELEASE);
+                    case COUPONS -> crowd(context, Sale.Kind.COUPONS);
                 };
         return allRight ? 0 : 1;
+    }
+
+    private Bench bench(Context context) {
+        // With a rate, enough clients to keep it.
+        var load = new Load(Math.max(clients, 2 * rate), rate);
+        return new Bench(
+                context.parts(),
+                Addresses.gateway(context.settings()),
+                context.mall(),
+                new Ledger(Addresses.PAYMENTS),
+                context.adminToken(),
+                load,
+                spec.commandLine().getOut());
+    }
+
+    private boolean crowd(Context context, Sale.Kind kind) {
+        if (pages < PAGES_MIN || pages > PAGES_MAX || lead < LEAD_MIN) {
+            throw new Failure(
+                    "--pages is a number from %d to %d, and --lead is at least %d"
+                            .formatted(PAGES_MIN, PAGES_MAX, LEAD_MIN));
+        }
+        var bench =
+                new CrowdBench(
+                        context.parts(),
+                        List.of(Addresses.gateway(context.settings())),
+                        context.mall(),
+                        context.adminToken(),
+                        spec.commandLine().getOut());
+        return bench.run(bench.plan(kind, pages, Duration.ofSeconds(lead)), memory);
     }
 }

@@ -59,7 +59,7 @@ public record MallHome(Path project, Path directory) {
         deleteRecursively(data());
     }
 
-    static void deleteRecursively(Path directory) {
+    public static void deleteRecursively(Path directory) {
         if (Files.notExists(directory)) {
             return;
         }

@@ -91,10 +91,8 @@ public final class Parts {
         }
         for (int instance = 1; instance <= INSTANCES_MAX + 1; instance++) {
             for (var service : MallService.values()) {
-                if (instance == 1 || service != MallService.GATEWAY) {
-                    var part = service(service, instance);
-                    services.put(part.name(), part);
-                }
+                var part = service(service, instance);
+                services.put(part.name(), part);
             }
         }
     }

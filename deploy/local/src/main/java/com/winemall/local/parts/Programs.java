@@ -207,7 +207,9 @@ final class Programs {
     }
 
     int port(MallService service, int instance) {
-        return service == MallService.GATEWAY ? settings.port() : service.port(instance);
+        return service == MallService.GATEWAY && instance == 1
+                ? settings.port()
+                : service.port(instance);
     }
 
     List<String> service(MallService service, int instance) {

@@ -2,6 +2,7 @@ package com.winemall.starter.deadletter;
 
 import com.winemall.starter.messaging.DeadRecord;
 import com.winemall.starter.messaging.PollListener;
+import com.winemall.starter.messaging.PollMode;
 import com.winemall.starter.messaging.RecordListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,11 @@ final class DeadLetterCollector implements RecordListener {
     @Override
     public String name() {
         return "dead-letters";
+    }
+
+    @Override
+    public PollMode pollMode() {
+        return PollMode.BATCHED;
     }
 
     @Override

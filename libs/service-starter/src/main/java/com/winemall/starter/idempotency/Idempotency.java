@@ -64,8 +64,12 @@ public class Idempotency {
 
     /// A hash of method, path and body, to recognise a key that is used for another request.
     public byte[] fingerprint(HttpServletRequest request, Object body) {
-        var target = request.getMethod() + " " + request.getRequestURI() + "\n";
-        return Sha256.of(target + json.writeValueAsString(body));
+        return fingerprint(request.getMethod(), request.getRequestURI(), body);
+    }
+
+    /// The same hash for a request that arrived as part of a batch.
+    public byte[] fingerprint(String method, String path, Object body) {
+        return Sha256.of(method + " " + path + "\n" + json.writeValueAsString(body));
     }
 
     /// @throws ProblemException if the key belongs to a different request

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -48,16 +49,30 @@ public class StoredAnswers {
     }
 
     public Optional<StoredAnswer> find(IdempotencyKey key) {
+        return findAll(List.of(key)).stream().findAny();
+    }
+
+    /// Keys without an answer are left out.
+    public List<StoredAnswer> findAll(Collection<IdempotencyKey> keys) {
+        if (keys.isEmpty()) {
+            return List.of();
+        }
+        // The limit keeps the planner from scanning a table that it believes to be small.
         return jdbc.sql(
                         """
                         select person, key, fingerprint, status, location, body
-                        from idempotency_key
-                        where person = :person and key = :key
+                        from unnest(:people::text[], :keys::text[]) as wanted (person, key)
+                        cross join lateral (
+                            select fingerprint, status, location, body
+                            from idempotency_key stored
+                            where stored.person = wanted.person and stored.key = wanted.key
+                            limit 1
+                        ) as answer
                         """)
-                .param("person", key.person())
-                .param("key", key.value())
+                .param("people", texts(keys, IdempotencyKey::person))
+                .param("keys", texts(keys, IdempotencyKey::value))
                 .query(StoredAnswers::answer)
-                .optional();
+                .list();
     }
 
     /// Stores answers, in the transaction of what they created. Skips keys that have one already.

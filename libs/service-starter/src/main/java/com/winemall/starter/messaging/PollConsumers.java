@@ -150,6 +150,10 @@ public final class PollConsumers implements SmartLifecycle {
         settings.setMessageListener(listener);
         settings.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(listener.name() + "."));
         settings.setIdleBetweenPolls(listener.pollMode().pause().toMillis());
+        settings.getKafkaConsumerProperties()
+                .setProperty(
+                        ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                        Long.toString(listener.pollMode().fetchWait().toMillis()));
         if (properties.instanceId() != null) {
             settings.getKafkaConsumerProperties()
                     .put(

@@ -7,15 +7,24 @@ import java.time.Duration;
 public enum PollMode {
 
     /// For records that a customer or another service waits for.
-    IMMEDIATE(Duration.ZERO),
+    IMMEDIATE(Duration.ZERO, Duration.ofMillis(500)),
 
     /// For records that are not urgent: waiting a moment brings more of them in one transaction.
-    BATCHED(Duration.ofMillis(200));
+    BATCHED(Duration.ofMillis(200), Duration.ofMillis(1500));
 
     private final Duration pause;
+    private final Duration fetchWait;
 
-    PollMode(Duration pause) {
+    PollMode(Duration pause, Duration fetchWait) {
         this.pause = pause;
+        this.fetchWait = fetchWait;
+    }
+
+    /// How long Kafka holds a fetch while there are no records. A new record ends the wait at once,
+    /// but a poll that is repeated after a failure has to sit it out. Short waits keep an idle shop
+    /// busy.
+    Duration fetchWait() {
+        return fetchWait;
     }
 
     /// How long the consumer waits between two polls.

@@ -6,41 +6,40 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 
-/// Refuses requests of members whose age was not checked. These are the calls it applies to, of all
-/// services. Staff see what they sell.
+/// Applies the [AgeCheck] to the paths of all services that need it. Entries to sale events are not
+/// listed: they also arrive in batches, so order-service checks them where both ways meet.
 final class AdultCheckInterceptor implements HandlerInterceptor {
 
-    private static final String[] ORDERING = {"/api/orders", "/api/events/*/entries"};
+    private static final String ORDERING = "/api/orders";
     private static final String[] CATALOGUE = {
         "/api/products/**", "/api/events/**", "/api/allocations/**", "/api/coupon-campaigns/**"
     };
 
+    private final AgeCheck age;
     private final boolean forOrdering;
 
-    private AdultCheckInterceptor(boolean forOrdering) {
+    private AdultCheckInterceptor(AgeCheck age, boolean forOrdering) {
+        this.age = age;
         this.forOrdering = forOrdering;
     }
 
-    static void register(InterceptorRegistry registry, AdultsOnly adultsOnly) {
-        if (adultsOnly != AdultsOnly.OFF) {
-            registry.addInterceptor(new AdultCheckInterceptor(true)).addPathPatterns(ORDERING);
+    static void register(InterceptorRegistry registry, AgeCheck age) {
+        if (age.adultCheck() != AdultsOnly.OFF) {
+            registry.addInterceptor(new AdultCheckInterceptor(age, true)).addPathPatterns(ORDERING);
         }
-        if (adultsOnly == AdultsOnly.ACCESS) {
-            registry.addInterceptor(new AdultCheckInterceptor(false)).addPathPatterns(CATALOGUE);
+        if (age.adultCheck() == AdultsOnly.ACCESS) {
+            registry.addInterceptor(new AdultCheckInterceptor(age, false))
+                    .addPathPatterns(CATALOGUE);
         }
     }
 
     @Override
     public boolean preHandle(
             HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (forOrdering && !request.getMethod().equals("POST")) {
-            return true;
-        }
-        var caller = CallerArgumentResolver.current();
-        if (!caller.adult() && (forOrdering || !caller.isStaff())) {
-            throw new ProblemException(
-                    CommonProblem.ADULT_CHECK_REQUIRED,
-                    "Identify yourself, then refresh your access token");
+        if (!forOrdering) {
+            age.requireForCatalogue(CallerArgumentResolver.current());
+        } else if (request.getMethod().equals("POST")) {
+            age.requireForOrdering(CallerArgumentResolver.current());
         }
         return true;
     }

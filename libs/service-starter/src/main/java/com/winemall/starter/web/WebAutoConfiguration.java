@@ -1,6 +1,5 @@
 package com.winemall.starter.web;
 
-import com.winemall.tokens.AdultsOnly;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,10 +18,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /// Problem answers, the limit of request bodies, and the [Caller] of controllers.
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
-@EnableConfigurationProperties({
-    WebAutoConfiguration.WebProperties.class,
-    WebAutoConfiguration.ShopProperties.class
-})
+@EnableConfigurationProperties({WebAutoConfiguration.WebProperties.class, AgeCheck.class})
 @Import({
     BodyLimit.class,
     Drain.class,
@@ -36,7 +32,7 @@ public class WebAutoConfiguration {
     /// Also removes the converter for YAML: springdoc brings a YAML library, and Spring would then
     /// accept request bodies in YAML.
     @Bean
-    WebMvcConfigurer callersAndJsonOnly(ShopProperties shop) {
+    WebMvcConfigurer callersAndJsonOnly(AgeCheck age) {
         return new WebMvcConfigurer() {
             @Override
             public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {
@@ -59,13 +55,10 @@ public class WebAutoConfiguration {
 
             @Override
             public void addInterceptors(InterceptorRegistry registry) {
-                AdultCheckInterceptor.register(registry, shop.adultCheck());
+                AdultCheckInterceptor.register(registry, age);
             }
         };
     }
-
-    @ConfigurationProperties("winemall.shop")
-    record ShopProperties(@DefaultValue("OFF") AdultsOnly adultCheck) {}
 
     /// @param drain how long requests are still served after SIGTERM: longer than load balancers
     ///   need to notice, and shorter than `spring.lifecycle.timeout-per-shutdown-phase`

@@ -106,14 +106,14 @@ class OutboxOutageIT {
         var messages = messages(2);
         try (var _ = KafkaBroker.start(logs, port, FreePorts.one())) {
             createTopic();
-            rush.goesOn();
+            rush.observe(100, Duration.ofSeconds(3));
             transaction.executeWithoutResult(_ -> outbox.addAfterRush(messages));
             jdbc.sql(
                             "update outbox set leased_until = leased_until - interval '46 s' where message_id = :id")
                     .param("id", messages.getFirst().id())
                     .update();
 
-            rush.goesOn();
+            rush.observe(100, Duration.ofSeconds(3));
             assertThat(sender.sweep()).as("the one that has waited too long").isOne();
             var idle = new OutboxSender(table, publisher, limits(100, 100), new Rush());
             assertThat(idle.sweep()).as("by an instance without a crowd").isZero();

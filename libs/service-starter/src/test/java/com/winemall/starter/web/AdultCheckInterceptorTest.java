@@ -31,7 +31,6 @@ class AdultCheckInterceptorTest {
         "ORDER,  POST, /api/orders,            adult,    allowed",
         "ORDER,  POST, /api/orders,            staff,    ADULT_CHECK_REQUIRED",
         "ORDER,  GET,  /api/orders,            customer, allowed",
-        "ORDER,  POST, /api/events/1/entries,  customer, ADULT_CHECK_REQUIRED",
         "ORDER,  POST, /api/orders/1/payment,  customer, allowed",
         "ORDER,  GET,  /api/products,          stranger, allowed",
         "ACCESS, GET,  /api/products,          stranger, UNAUTHENTICATED",
@@ -64,7 +63,7 @@ class AdultCheckInterceptorTest {
 
     private static String outcome(AdultsOnly setting, String method, String path) throws Exception {
         var registry = new Registry();
-        AdultCheckInterceptor.register(registry, setting);
+        AdultCheckInterceptor.register(registry, new AgeCheck(setting));
         var request = new MockHttpServletRequest(method, path);
         ServletRequestPathUtils.parseAndCache(request);
         try {

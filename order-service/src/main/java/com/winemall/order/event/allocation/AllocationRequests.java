@@ -4,7 +4,7 @@ import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.event.SaleEvents;
 import com.winemall.order.event.web.EventProblem;
-import com.winemall.order.member.AgeSettings;
+import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -30,14 +30,14 @@ public class AllocationRequests {
     private final Allocations allocations;
     private final AllocationChanges changes;
     private final SaleEvents events;
-    private final AgeSettings age;
+    private final AgeCheck age;
     private final Clock clock;
 
     AllocationRequests(
             Allocations allocations,
             AllocationChanges changes,
             SaleEvents events,
-            AgeSettings age,
+            AgeCheck age,
             Clock clock) {
         this.allocations = allocations;
         this.changes = changes;
@@ -206,7 +206,7 @@ public class AllocationRequests {
     }
 
     void requireAdult(boolean isAdult, String detail) {
-        age.requireAdult(isAdult, detail);
+        age.requireForOrdering(isAdult, detail);
     }
 
     private Allocation decide(UUID id, Function<LockedAllocation, Optional<Refusal>> rule) {

@@ -192,21 +192,6 @@ class JdbcSaleEvents implements SaleEvents {
     }
 
     @Override
-    public Optional<EventId> startingBetween(Instant from, Instant until) {
-        return jdbc.sql(
-                        """
-                        select id from sale_event
-                        where status = 'SCHEDULED' and opens_at between :from and :until
-                        limit 1
-                        """)
-                .param("from", utc(from))
-                .param("until", utc(until))
-                .query(UUID.class)
-                .optional()
-                .map(EventId::new);
-    }
-
-    @Override
     public List<SaleEvent> page(@Nullable UUID after, long offset, int size) {
         return jdbc.sql(
                         SELECT

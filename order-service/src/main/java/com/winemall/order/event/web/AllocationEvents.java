@@ -123,6 +123,7 @@ class AllocationEvents {
                 null,
                 status == EventView.Status.CLOSED ? 0 : allocations.remaining(allocation),
                 0,
+                null,
                 now);
     }
 

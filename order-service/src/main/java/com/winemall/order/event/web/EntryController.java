@@ -4,9 +4,6 @@ import com.winemall.contracts.EventId;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.AdmissionStatus;
-import com.winemall.order.closure.Closures;
-import com.winemall.order.event.EnterEvent;
-import com.winemall.order.event.EnterEventHandler;
 import com.winemall.order.event.EventCache;
 import com.winemall.order.event.SaleEvent;
 import com.winemall.order.event.allocation.AllocationRequests;
@@ -39,24 +36,21 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/events/{id}/entries")
 class EntryController {
 
-    private final EnterEventHandler entering;
+    private final EventEntries entries;
     private final EventCache cache;
     private final AdmissionService admissions;
     private final EntryAnswers answers;
     private final Idempotency idempotency;
     private final AllocationRequests allocations;
-    private final Closures closures;
 
     EntryController(
-            EnterEventHandler entering,
+            EventEntries entries,
             EventCache cache,
             AdmissionService admissions,
             EntryAnswers answers,
             Idempotency idempotency,
-            AllocationRequests allocations,
-            Closures closures) {
-        this.closures = closures;
-        this.entering = entering;
+            AllocationRequests allocations) {
+        this.entries = entries;
         this.cache = cache;
         this.admissions = admissions;
         this.answers = answers;
@@ -77,32 +71,19 @@ class EntryController {
             @PathVariable UUID id,
             @RequestHeader(name = "Queue-Ticket", required = false) @Nullable String ticket,
             @Valid @RequestBody(required = false) @Nullable NewEntry body) {
-        caller.requireConfirmedEmail();
-        closures.requireOpen();
-        var key = idempotency.keyOf(caller, request);
+        var idempotencyKey = idempotency.keyOf(caller, request);
+        var key = idempotencyKey == null ? null : idempotencyKey.value();
         int quantity = body == null ? 1 : Objects.requireNonNullElse(body.quantity(), 1);
-        if (isAllocation(id)) {
-            var draw = allocations.take(id, caller, quantity, key == null ? null : key.value());
-            return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
-                    .body(EntryView.of(draw));
+        var entry = entries.check(caller, id, quantity, key, ticket);
+        if (entry.isPresent()) {
+            return entries.enter(entry.get());
         }
-        var event = find(id);
-        var entry =
-                new EnterEvent(
-                        event,
-                        caller.id(),
-                        caller.grade(),
-                        caller.period(),
-                        quantity,
-                        key == null ? null : key.value(),
-                        ticket);
-        return entering.handle(entry)
-                .map(answer -> answers.of(event, answer, caller.grade()))
-                .orElseThrow(() ->
-                        new ProblemException(
-                                EventProblem.INELIGIBLE,
-                                "You are not eligible for this event, or another account of yours"
-                                        + " is"));
+        if (!allocations.exists(id)) {
+            throw EventProblem.notFound(id);
+        }
+        var draw = allocations.take(id, caller, quantity, key);
+        return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
+                .body(EntryView.of(draw));
     }
 
     /// Leaves the queue or the waiting room, or declines the share of an allocation.

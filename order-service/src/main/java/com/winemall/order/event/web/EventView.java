@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param plan its price is null until it is known
 /// @param remaining units that a new customer can have, without those kept for later tiers
 /// @param waiting customers in the queue
+/// @param unpaid units that become available again unless they are paid for; absent unless it is
+///   open
 /// @param reason why it is paused or has not opened
 /// @param available units that it has, if they are too few
 /// @param missing units that it needs to open
@@ -34,6 +36,7 @@ record EventView(
         @Nullable String calledOff,
         long remaining,
         long waiting,
+        @Nullable Long unpaid,
         Instant now) {
 
     enum Status {
@@ -59,6 +62,7 @@ record EventView(
                 callOff == null ? null : callOff.message(),
                 over ? 0 : event.plan().quantity(),
                 0,
+                null,
                 now);
     }
 
@@ -74,6 +78,7 @@ record EventView(
                 null,
                 Math.max(0, pool.free() - event.waves().keptAt(now)),
                 pool.waiting(),
+                pool.held(),
                 now);
     }
 

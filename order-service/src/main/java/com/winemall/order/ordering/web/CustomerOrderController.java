@@ -3,10 +3,10 @@ package com.winemall.order.ordering.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.core.Order;
-import com.winemall.order.member.AgeSettings;
 import com.winemall.order.member.Members;
 import com.winemall.order.ordering.Orders;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -37,9 +37,9 @@ class CustomerOrderController {
     private final NewOrders newOrders;
     private final Orders orders;
     private final Members members;
-    private final AgeSettings age;
+    private final AgeCheck age;
 
-    CustomerOrderController(NewOrders newOrders, Orders orders, Members members, AgeSettings age) {
+    CustomerOrderController(NewOrders newOrders, Orders orders, Members members, AgeCheck age) {
         this.newOrders = newOrders;
         this.orders = orders;
         this.members = members;
@@ -96,6 +96,6 @@ class CustomerOrderController {
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "The link to pay is sent by mail: the customer has to confirm the address first");
         }
-        age.requireAdult(member.adult(), "The customer has to pass the age check first");
+        age.requireForOrdering(member.adult(), "The customer has to pass the age check first");
     }
 }

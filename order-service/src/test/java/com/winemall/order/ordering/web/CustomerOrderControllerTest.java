@@ -3,7 +3,7 @@ package com.winemall.order.ordering.web;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.event.KnownMembers;
-import com.winemall.order.member.AgeSettings;
+import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.AdultsOnly;
 import java.util.List;
@@ -20,8 +20,7 @@ class CustomerOrderControllerTest {
     void staff_cannot_order_for_a_customer_whose_age_is_not_checked(AdultsOnly adultCheck) {
         var members = new KnownMembers();
         var customer = members.add("Kim", true).id().value();
-        var controller =
-                new CustomerOrderController(null, null, members, new AgeSettings(adultCheck));
+        var controller = new CustomerOrderController(null, null, members, new AgeCheck(adultCheck));
         var body =
                 new NewOrder(
                         List.of(new NewOrder.Line(UUID.randomUUID(), 1, null)),

@@ -1,0 +1,190 @@
+package com.winemall.coupon.claim;
+
+import com.winemall.contracts.CampaignId;
+import com.winemall.contracts.CustomerId;
+import com.winemall.coupon.CouponApiProblem;
+import com.winemall.coupon.campaign.Campaigns;
+import com.winemall.firstcome.BatchedEntry;
+import com.winemall.firstcome.EntryApi;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.IdempotencyKey;
+import com.winemall.starter.idempotency.StoredAnswer;
+import com.winemall.starter.idempotency.StoredAnswers;
+import com.winemall.starter.web.AgeCheck;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.tokens.AccountPeriod;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// The checks and the responses of a claim, whether it arrives alone or in a batch.
+@Component
+class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
+
+    /// How long a single request repeats a claim that depends on a write or a rebuild in progress.
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final ClaimService claims;
+    private final Campaigns campaigns;
+    private final AgeCheck age;
+    private final Idempotency idempotency;
+    private final StoredAnswers answers;
+    private final TransactionOperations transaction;
+
+    CampaignClaims(
+            ClaimService claims,
+            Campaigns campaigns,
+            AgeCheck age,
+            Idempotency idempotency,
+            StoredAnswers answers,
+            TransactionOperations transaction) {
+        this.claims = claims;
+        this.campaigns = campaigns;
+        this.age = age;
+        this.idempotency = idempotency;
+        this.answers = answers;
+        this.transaction = transaction;
+    }
+
+    /// @param key null if the request has no `Idempotency-Key`
+    record Claim(CustomerId customerId, @Nullable IdempotencyKey key) {}
+
+    @Override
+    public String path(UUID poolId) {
+        return pathOf(new CampaignId(poolId));
+    }
+
+    private static String pathOf(CampaignId campaignId) {
+        return "/api/coupon-campaigns/" + campaignId + "/claims";
+    }
+
+    @Override
+    public Optional<Claim> check(Caller caller, BatchedEntry entry) {
+        var key =
+                entry.key() == null
+                        ? null
+                        : new IdempotencyKey(caller.id().toString(), entry.key());
+        return Optional.of(check(caller, new CampaignId(entry.poolId()), key));
+    }
+
+    /// Reads the campaign only for the few customers who have several accounts.
+    ///
+    /// @throws ProblemException if the customer may not claim a coupon of this campaign
+    Claim check(Caller caller, CampaignId campaignId, @Nullable IdempotencyKey key) {
+        age.requireForCatalogue(caller);
+        caller.requireConfirmedEmail();
+        if (!caller.period().equals(AccountPeriod.UNLIMITED)
+                && campaigns
+                        .find(campaignId)
+                        .filter(campaign -> !caller.period().includes(campaign.opensAt()))
+                        .isPresent()) {
+            throw new ProblemException(
+                    CouponApiProblem.INELIGIBLE, "Another account of yours can claim it");
+        }
+        return new Claim(caller.id(), key);
+    }
+
+    /// Waits until the claim is decided.
+    ///
+    /// @throws ProblemException if it is refused
+    ResponseEntity<?> claim(CampaignId campaignId, Claim claim) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline) {
+            switch (decide(campaignId.value(), List.of(claim)).getFirst()) {
+                case Decision.Answer(var response) -> {
+                    return response.get();
+                }
+                case Decision.Again(var after) -> LockSupport.parkNanos(after.toNanos());
+            }
+        }
+        throw unavailable();
+    }
+
+    /// Implements `Idempotency-Key`. Responses are stored after the claims instead of with them, so
+    /// that no connection is held while the claims wait for their commit. If a response is lost in
+    /// between, the repeated claim gets the same result from the pool.
+    @Override
+    public List<Decision> decide(UUID poolId, List<Claim> all) {
+        var campaignId = new CampaignId(poolId);
+        var fingerprint = idempotency.fingerprint("POST", pathOf(campaignId), "");
+        Map<@Nullable IdempotencyKey, StoredAnswer> earlier = new HashMap<>();
+        answers.findAll(all.stream().flatMap(claim -> Stream.ofNullable(claim.key())).toList())
+                .forEach(answer -> earlier.put(answer.key(), answer));
+        var customers =
+                all.stream()
+                        .filter(it -> !earlier.containsKey(it.key()))
+                        .map(Claim::customerId)
+                        .toList();
+        var outcomes = claims.claim(campaignId, customers).iterator();
+
+        List<Decision> decisions = new ArrayList<>();
+        List<StoredAnswer> stored = new ArrayList<>();
+        for (var claim : all) {
+            var answer = earlier.get(claim.key());
+            if (answer != null) {
+                decisions.add(new Decision.Answer(() -> idempotency.replay(answer, fingerprint)));
+                continue;
+            }
+            var outcome = outcomes.next();
+            if (claim.key() != null && outcome instanceof ClaimOutcome.Claimed) {
+                stored.add(
+                        idempotency.stored(
+                                claim.key(), fingerprint, response(campaignId, outcome)));
+            }
+            decisions.add(
+                    outcome instanceof ClaimOutcome.Again(var after)
+                            ? new Decision.Again(after)
+                            : new Decision.Answer(() -> response(campaignId, outcome)));
+        }
+        if (!stored.isEmpty()) {
+            transaction.executeWithoutResult(_ -> answers.addNew(stored));
+        }
+        return decisions;
+    }
+
+    static ProblemException unavailable() {
+        return new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment");
+    }
+
+    /// @throws ProblemException unless the customer has a coupon or a place in the queue
+    static ResponseEntity<ClaimResponse> response(CampaignId campaignId, ClaimOutcome outcome) {
+        return switch (outcome) {
+            case ClaimOutcome.Claimed(var claim, var again) ->
+                    again ? ResponseEntity.ok(claim) : created(campaignId, claim);
+            case ClaimOutcome.NotOpen _ ->
+                    throw new ProblemException(
+                            CouponApiProblem.CAMPAIGN_NOT_OPEN,
+                            "Coupons can be claimed from validFrom to validUntil, unless the"
+                                    + " campaign is closed or paused");
+            case ClaimOutcome.Unavailable _, ClaimOutcome.Again _ -> throw unavailable();
+            case ClaimOutcome.UnknownCampaign _ ->
+                    throw CouponApiProblem.unknownCampaign(campaignId);
+        };
+    }
+
+    private static ResponseEntity<ClaimResponse> created(
+            CampaignId campaignId, ClaimResponse claim) {
+        var status =
+                switch (claim.outcome()) {
+                    case ASSIGNED -> HttpStatus.CREATED;
+                    case WAITING -> HttpStatus.ACCEPTED;
+                };
+        return ResponseEntity.status(status)
+                .location(URI.create(pathOf(campaignId) + "/me"))
+                .body(claim);
+    }
+}

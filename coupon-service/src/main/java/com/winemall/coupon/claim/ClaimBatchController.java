@@ -1,0 +1,24 @@
+package com.winemall.coupon.claim;
+
+import com.winemall.firstcome.EntryBatches;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Takes the claims that have waited at the gateway. No route leads here from outside.
+@RestController
+class ClaimBatchController {
+
+    private final EntryBatches batches;
+    private final CampaignClaims claims;
+
+    ClaimBatchController(EntryBatches batches, CampaignClaims claims) {
+        this.batches = batches;
+        this.claims = claims;
+    }
+
+    @PostMapping("/batches/claims")
+    EntryBatches.Replies claim(@RequestBody EntryBatches.Batch batch) {
+        return batches.answer(batch, claims);
+    }
+}

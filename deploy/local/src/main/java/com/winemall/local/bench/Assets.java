@@ -1,0 +1,36 @@
+package com.winemall.local.bench;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Finds the scripts and styles that a member's first visit downloads.
+final class Assets {
+
+    private static final String DIRECTORY = "/assets/";
+    private static final Pattern IN_DOCUMENT = Pattern.compile("\"/assets/([^\"]+)\"");
+
+    /// What a script imports at once, and the later pages, which members download in the
+    /// background.
+    private static final Pattern IN_SCRIPT =
+            Pattern.compile(
+                    "(?:from|import|import\\((?=\"[^\"]*laterPages))\"(?:\\.|/assets)/([^\"]+)\"");
+
+    private Assets() {}
+
+    static List<String> of(Tab tab, String page) {
+        Set<String> found = new LinkedHashSet<>();
+        add(tab, IN_DOCUMENT, tab.get(page).text(), found);
+        return List.copyOf(found);
+    }
+
+    private static void add(Tab tab, Pattern names, String text, Set<String> found) {
+        for (var name : names.matcher(text).results().toList()) {
+            var path = DIRECTORY + name.group(1);
+            if (found.add(path) && path.endsWith(".js")) {
+                add(tab, IN_SCRIPT, tab.get(path).text(), found);
+            }
+        }
+    }
+}

@@ -1,0 +1,278 @@
+package com.winemall.local.bench;
+
+import static com.winemall.local.bench.Tab.between;
+import static com.winemall.local.bench.Tab.now;
+
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.Customers.Login;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.Offers;
+import com.winemall.local.parts.MallHome;
+import com.winemall.local.parts.Parts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/// Measures a release or a coupon campaign as a crowd of open pages causes it. The pages arrive
+/// until shortly before the start, and all click in its first second. One in ten wins, and the
+/// winners of a release pay. Each page is a [Visit], except for three in a real browser.
+public final class CrowdBench {
+
+    private static final int PAGES_PER_UNIT = 10;
+    private static final int PAGES_PER_REFRESH = 10;
+    private static final int PAGES_PER_PASSWORD = 50;
+    private static final int REAL_PAGES = 3;
+
+    // In milliseconds.
+    private static final long FIRST_ARRIVAL = 5_000;
+    private static final long ALL_WAIT = 15_000;
+    private static final long REACTION_MIN = 200;
+    private static final long REACTION_MAX = 1_000;
+    private static final long THINKING_MIN = 5_000;
+    private static final long THINKING_MAX = 20_000;
+    private static final long APPROVING_MIN = 10_000;
+    private static final long APPROVING_MAX = 45_000;
+    private static final long LOSERS_STAY_MAX = 25_000;
+
+    private final Parts parts;
+    private final List<URI> gateways;
+    private final Offers offers;
+    private final String admin;
+    private final PrintWriter out;
+    private final Results results = new Results();
+    private final HttpClient provider =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /// @param gateways the pages are spread over them; the real ones use the first
+    public CrowdBench(
+            Parts parts, List<URI> gateways, MallClient mall, String adminToken, PrintWriter out) {
+        this.parts = parts;
+        this.gateways = gateways;
+        this.offers = new Offers(mall, adminToken);
+        this.admin = adminToken;
+        this.out = out;
+    }
+
+    /// A sale and its customers.
+    public record Plan(Sale sale, List<Login> customers) {}
+
+    /// Creates the customers, and then a sale that starts after this time.
+    public Plan plan(Sale.Kind kind, int pages, Duration lead) {
+        var customers = Customers.withLogins(pages, pages / PAGES_PER_REFRESH, admin);
+        int units = Math.ceilDiv(pages, PAGES_PER_UNIT);
+        var start = Instant.now().plus(lead).truncatedTo(ChronoUnit.SECONDS);
+        var name = "Crowd " + start;
+        var wine = kind == Sale.Kind.RELEASE ? offers.wine("Crowd", units) : "";
+        var id =
+                switch (kind) {
+                    case RELEASE -> offers.plannedEvent("Crowd", wine, units, start, Map.of());
+                    case COUPONS ->
+                            offers.campaign(name, units, Map.of("validFrom", start.toString()));
+                };
+        return new Plan(new Sale(kind, id, name, wine, units, start), customers);
+    }
+
+    /// Prints what the pages have seen.
+    ///
+    /// @param measuresMemory collects the services' garbage before the pages come and before they
+    ///   click
+    /// @return whether every page got its answer, and exactly the units were won
+    public boolean run(Plan plan, boolean measuresMemory) {
+        var sale = plan.sale();
+        int pages = plan.customers().size();
+        print(
+                "%d pages wait for %d units at %s%s, from %s on",
+                pages, sale.units(), shop(), sale.page(), sale.start());
+        long heapBefore = measuresMemory ? liveHeap() : 0;
+        int real = RealPages.installed().isPresent() ? REAL_PAGES : 0;
+        if (real == 0) {
+            print("  No page runs in a real browser: install Chromium or Chrome.");
+        }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.execute(
+                    () -> visitInBrowser(sale, plan.customers().subList(pages - real, pages)));
+            var assets = assets(sale);
+            for (int i = 0; i < pages - real; i++) {
+                int number = i;
+                threads.execute(() -> visit(plan, number, assets));
+            }
+            measureWaiting(sale);
+            if (measuresMemory) {
+                print("  memory of an open page   %d kB", (liveHeap() - heapBefore) / pages / 1000);
+            }
+            print("  loading the page         %s", results.loads);
+            awaitTime(sale.start().plusMillis(THINKING_MIN + REACTION_MAX));
+            print("  answered so far          %s", results.answers);
+        }
+        return report(sale, pages);
+    }
+
+    private URI shop() {
+        return URI.create("http://localhost:" + gateways.getFirst().getPort());
+    }
+
+    private List<String> assets(Sale sale) {
+        try (var tab = new Tab(new Network(gateways, 0), results, _ -> {})) {
+            return Assets.of(tab, sale.page());
+        }
+    }
+
+    private void visit(Plan plan, int number, List<String> assets) {
+        long start = plan.sale().start().toEpochMilli();
+        var login = plan.customers().get(number);
+        try (var tab = new Tab(new Network(gateways, number), results, _ -> {})) {
+            var visit = new Visit(plan.sale(), tab, results, provider);
+            tab.idleUntil(
+                    between(Math.min(now() + FIRST_ARRIVAL, start - ALL_WAIT), start - ALL_WAIT));
+            visit.open(login, arrivalOf(login, number), assets);
+            var order = visit.click(start + between(REACTION_MIN, REACTION_MAX));
+            tab.idleUntil(
+                    now() + between(THINKING_MIN, order == null ? LOSERS_STAY_MAX : THINKING_MAX));
+            if (order != null) {
+                visit.pay(order, between(APPROVING_MIN, APPROVING_MAX));
+            }
+        } catch (IOException | RuntimeException e) {
+            results.error(
+                    e instanceof IllegalStateException
+                            ? String.valueOf(e.getMessage())
+                            : e.toString());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static Visit.Arrival arrivalOf(Login login, int number) {
+        if (login.refreshToken() != null) {
+            return Visit.Arrival.REFRESHING;
+        }
+        // A ninth more, because a tenth of the customers is not counted here.
+        return number % (PAGES_PER_PASSWORD - PAGES_PER_PASSWORD / PAGES_PER_REFRESH) == 0
+                ? Visit.Arrival.WITH_PASSWORD
+                : Visit.Arrival.WITH_TOKEN;
+    }
+
+    /// The first of them clicks as early as any customer, so it often wins. It does not pay.
+    private void visitInBrowser(Sale sale, List<Login> customers) {
+        if (customers.isEmpty()) {
+            return;
+        }
+        try {
+            var profile = Files.createTempDirectory("winemall-browser");
+            try (var browser =
+                            new RealPages(RealPages.installed().orElseThrow(), profile, results);
+                    var threads = Executors.newCachedThreadPool()) {
+                long clickAt = sale.start().toEpochMilli() + REACTION_MIN;
+                List<Future<Boolean>> wins = new ArrayList<>();
+                for (var login : customers) {
+                    long at = clickAt + wins.size() * REACTION_MIN;
+                    wins.add(threads.submit(() -> browser.visit(shop(), sale, login, at)));
+                }
+                int won = 0;
+                for (var win : wins) {
+                    won += win.get() ? 1 : 0;
+                }
+                print(
+                        "  in Chromium              %d pages showed their answer, %d of them a win",
+                        wins.size(), won);
+            } finally {
+                MallHome.deleteRecursively(profile);
+            }
+        } catch (IOException | ExecutionException | RuntimeException e) {
+            results.error("Chromium: " + e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// From a second after the last arrival until shortly before the start.
+    private void measureWaiting(Sale sale) {
+        awaitTime(sale.start().minusMillis(ALL_WAIT).plusSeconds(1));
+        long began = now();
+        var before = Costs.now(parts);
+        awaitTime(sale.start().minusSeconds(3));
+        var after = Costs.now(parts);
+        long mall =
+                after.parts().keySet().stream()
+                        .filter(part -> !Meter.OUTSIDE.contains(part))
+                        .mapToLong(part -> after.since(before, part).toMillis())
+                        .sum();
+        double millis = now() - began;
+        print(
+                "  cores while all wait     %.2f the mall, %.2f this generator",
+                mall / millis, after.generatorSince(before).toMillis() / millis);
+    }
+
+    private static void awaitTime(Instant time) {
+        Load.awaitMoment(System.nanoTime() + Duration.between(Instant.now(), time).toNanos());
+    }
+
+    /// The bytes of all reachable objects in the services' processes.
+    private long liveHeap() {
+        return parts.allServices().stream()
+                .flatMap(part -> part.process().stream())
+                .distinct()
+                .mapToLong(CrowdBench::liveHeap)
+                .sum();
+    }
+
+    private static long liveHeap(ProcessHandle jvm) {
+        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        try (var histogram =
+                new ProcessBuilder(jcmd, Long.toString(jvm.pid()), "GC.class_histogram")
+                        .start()
+                        .inputReader()) {
+            var total =
+                    histogram
+                            .lines()
+                            .filter(line -> line.startsWith("Total"))
+                            .findFirst()
+                            .orElseThrow();
+            return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean report(Sale sale, int pages) {
+        print("  from click to answer     %s", results.answers);
+        if (sale.isRelease()) {
+            print("  until a winner can pay   %s", results.wins);
+            print("  paying                   %s", results.payments);
+        }
+        results.setbacks.forEach(
+                (what, times) -> print("  repeated by the page     %5d times: %s", times, what));
+        results.errors.forEach(
+                (what, times) -> print("  ERROR                    %5d times: %s", times, what));
+        print(
+                "%d pages: %d answered, the last after %.1f s; %d winners %s, the last after %.1f s",
+                pages,
+                results.answers.count(),
+                results.answers.secondsAt(1),
+                results.wins.count(),
+                sale.isRelease() ? "can pay" : "have a coupon",
+                results.wins.secondsAt(1));
+        return results.errors.isEmpty()
+                && results.answers.count() == pages
+                && results.wins.count() == sale.units();
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are no dependency
+    private void print(String format, Object... values) {
+        out.println(String.format(Locale.ROOT, format, values));
+        out.flush();
+    }
+}

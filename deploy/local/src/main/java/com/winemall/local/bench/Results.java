@@ -1,0 +1,67 @@
+package com.winemall.local.bench;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/// What the pages of a crowd have seen.
+final class Results {
+
+    final Times loads = new Times();
+    final Times answers = new Times();
+    final Times wins = new Times();
+    final Times payments = new Times();
+
+    /// What went wrong for a customer, and how often.
+    final Map<String, Integer> errors = new ConcurrentSkipListMap<>();
+
+    /// What a page got over by itself, and how often.
+    final Map<String, Integer> setbacks = new ConcurrentSkipListMap<>();
+
+    void error(String what) {
+        errors.merge(what, 1, Integer::sum);
+    }
+
+    void setback(String what) {
+        setbacks.merge(what, 1, Integer::sum);
+    }
+
+    /// Durations of one kind.
+    static final class Times {
+
+        private final Queue<Long> millis = new ConcurrentLinkedQueue<>();
+
+        void add(long duration) {
+            millis.add(duration);
+        }
+
+        /// @param began in milliseconds since 1970
+        void addSince(long began) {
+            add(System.currentTimeMillis() - began);
+        }
+
+        int count() {
+            return millis.size();
+        }
+
+        /// @param share from 0 to 1
+        double secondsAt(double share) {
+            var sorted = millis.stream().sorted().toList();
+            int index = Math.min(sorted.size() - 1, (int) (sorted.size() * share));
+            return index < 0 ? Double.NaN : sorted.get(index) / 1000.0;
+        }
+
+        @Override
+        public String toString() {
+            return String.format(
+                    Locale.ROOT,
+                    "%5d times; p50 %.2f s, p99 %.2f s, the last %.2f s",
+                    count(),
+                    secondsAt(0.5),
+                    secondsAt(0.99),
+                    secondsAt(1));
+        }
+    }
+}

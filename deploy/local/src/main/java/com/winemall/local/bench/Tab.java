@@ -1,0 +1,202 @@
+package com.winemall.local.bench;
+
+import com.winemall.local.bench.PageRequests.Response;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// One tab of a browser, which does what the code in `pages/…/common` does for every page: it
+/// repeats requests, keeps a connection open, and polls while there is none. Times are in
+/// milliseconds since 1970.
+final class Tab implements AutoCloseable {
+
+    private static final long RETRY_MAX = 10_000;
+    private static final long POLL_PACE = 5_000;
+    private static final Map<String, String> POLL = Map.of("Priority", "u=7");
+
+    /// The benchmark gives up on a request that has failed so often.
+    private static final int ATTEMPTS_MAX = 12;
+
+    private final Network network;
+    private final PageRequests requests;
+    private final Results results;
+    private final Consumer<String> recorder;
+
+    private List<String> watched = List.of();
+    private @Nullable PageSocket socket;
+    private int retries;
+    private long connectAt = Long.MAX_VALUE;
+    private long pollAt = Long.MAX_VALUE;
+
+    /// @param recorder is told each request and each frame that is sent
+    Tab(Network network, Results results, Consumer<String> recorder) {
+        this.network = network;
+        this.requests = new PageRequests(network, recorder);
+        this.results = results;
+        this.recorder = recorder;
+    }
+
+    static long now() {
+        return System.currentTimeMillis();
+    }
+
+    static long between(long least, long most) {
+        return ThreadLocalRandom.current().nextLong(least, most + 1);
+    }
+
+    void setCookie(String name, String value) {
+        requests.setCookie(name, value);
+    }
+
+    Response get(String path) {
+        return call("GET", path, null, Map.of(), ATTEMPTS_MAX);
+    }
+
+    /// Repeats the request while the shop is busy or away, and obeys `Retry-After`.
+    ///
+    /// @throws IllegalStateException if the customer would see an error
+    Response call(
+            String method,
+            String path,
+            @Nullable String body,
+            Map<String, String> headers,
+            int attempts) {
+        for (int attempt = 1; ; attempt++) {
+            var response = send(method, path, body, headers);
+            // A payment that the provider has reported first is no error for the page.
+            if (response.status() / 100 == 2
+                    || (response.status() == 409 && response.text().contains("NOT_PAYABLE"))) {
+                return response;
+            }
+            var what =
+                    method
+                            + " "
+                            + path.replaceAll("[0-9a-f-]{36}|\\?.*", "…")
+                            + " answered "
+                            + response.status();
+            if (!response.isTemporary() || attempt == attempts) {
+                throw new IllegalStateException(what);
+            }
+            results.setback(what);
+            idleUntil(now() + response.retryAfter() * 1000L + Math.min(RETRY_MAX, 500L << attempt));
+        }
+    }
+
+    Response send(String method, String path, @Nullable String body, Map<String, String> headers) {
+        return requests.send(method, path, body, headers);
+    }
+
+    /// Opens the page's connection, and again whenever it is lost.
+    void connect(List<String> paths) {
+        watched = paths;
+        connectAt = Long.MAX_VALUE;
+        recorder.accept("GET " + PageSocket.PATH);
+        try {
+            socket = PageSocket.open(network, requests.cookies(PageSocket.PATH));
+            retries = 0;
+            pollAt = Long.MAX_VALUE;
+        } catch (IOException e) {
+            lose("connection refused: " + e.getMessage());
+        }
+        say(
+                paths.stream()
+                        .map(path -> '"' + path + '"')
+                        .collect(Collectors.joining(",", "{\"type\":\"watch\",\"paths\":[", "]}")));
+    }
+
+    boolean isConnected() {
+        return socket != null;
+    }
+
+    /// Has no effect without a connection.
+    void say(String frame) {
+        try {
+            if (socket != null) {
+                recorder.accept(frame);
+                socket.send(frame);
+            }
+        } catch (IOException _) {
+            lose("connection lost");
+        }
+    }
+
+    void idleUntil(long time) {
+        while (now() < time) {
+            await(time, _ -> false);
+        }
+    }
+
+    /// Waits for a frame.
+    ///
+    /// @return null if the time is over, or the connection was lost
+    @Nullable String await(long until, Predicate<String> isWanted) {
+        while (now() < until) {
+            long next = Math.min(Math.min(until, requests.idleAt()), Math.min(connectAt, pollAt));
+            if (socket == null) {
+                LockSupport.parkUntil(next);
+            } else {
+                try {
+                    var frame = socket.receive(next);
+                    if (frame != null && isWanted.test(frame)) {
+                        return frame;
+                    }
+                } catch (IOException _) {
+                    lose("connection lost");
+                    return null;
+                }
+            }
+            doWhatIsDue();
+        }
+        return null;
+    }
+
+    private void doWhatIsDue() {
+        if (now() >= requests.idleAt()) {
+            requests.close();
+        }
+        if (now() >= connectAt) {
+            connect(watched);
+        }
+        if (now() >= pollAt) {
+            int retryAfter = poll(watched.getFirst()).retryAfter();
+            pollAt = now() + retryAfter * 1000L + between(POLL_PACE * 3 / 4, POLL_PACE * 5 / 4);
+        }
+    }
+
+    Response poll(String path) {
+        return send("GET", path, null, POLL);
+    }
+
+    private void lose(String how) {
+        results.setback(how);
+        long polling = pollAt;
+        leavePage();
+        long wait = Math.min(RETRY_MAX, 2000L << Math.min(retries++, 3));
+        connectAt = now() + between(wait / 4, wait);
+        if (!watched.isEmpty()) {
+            pollAt = Math.min(polling, now() + between(POLL_PACE * 3 / 4, POLL_PACE * 5 / 4));
+        }
+    }
+
+    /// Closes the page's connection.
+    void leavePage() {
+        if (socket != null) {
+            socket.close();
+            socket = null;
+        }
+        connectAt = Long.MAX_VALUE;
+        pollAt = Long.MAX_VALUE;
+    }
+
+    @Override
+    public void close() {
+        leavePage();
+        requests.close();
+    }
+}

@@ -1,0 +1,274 @@
+package com.winemall.local.bench;
+
+import static com.winemall.local.bench.Tab.between;
+import static com.winemall.local.bench.Tab.now;
+
+import com.winemall.local.client.Customers.Login;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/// What one customer's browser sends to the shop, from opening the page of a sale to paying.
+/// `RealPageIT` records Chromium, and fails if this class sends anything else.
+final class Visit {
+
+    private static final int ATTEMPTS = 4;
+    private static final long ANSWER_TIMEOUT = 20_000;
+    private static final long OPENS_WITHIN = 10_000;
+    private static final long ORDER_PACE = 10_000;
+    private static final long SOON = 2_000;
+    private static final long PATIENCE = 100_000;
+    private static final String STORES = "/api/stores";
+
+    /// How a customer comes to be logged in.
+    enum Arrival {
+        WITH_TOKEN,
+        /// The access token has expired since the last visit.
+        REFRESHING,
+        WITH_PASSWORD
+    }
+
+    private final Sale sale;
+    private final Tab tab;
+    private final Results results;
+    private final HttpClient provider;
+
+    /// The first store, if the document has named one.
+    private @Nullable String store;
+
+    /// The order may be pushed before the answer that names it.
+    private boolean isPayable;
+
+    /// @param provider for the payment provider's page
+    Visit(Sale sale, Tab tab, Results results, HttpClient provider) {
+        this.sale = sale;
+        this.tab = tab;
+        this.results = results;
+        this.provider = provider;
+    }
+
+    /// Loads the page with an empty cache, and connects it.
+    void open(Login login, Arrival arrival, List<String> assets) {
+        switch (arrival) {
+            case WITH_TOKEN -> tab.setCookie("access", login.accessToken());
+            case REFRESHING ->
+                    tab.setCookie("refresh", Objects.requireNonNull(login.refreshToken()));
+            case WITH_PASSWORD -> logIn(login, assets);
+        }
+        long began = now();
+        var document = tab.get(sale.page()).text();
+        if (arrival != Arrival.WITH_PASSWORD) {
+            assets.forEach(tab::get);
+        }
+        if (arrival == Arrival.REFRESHING) {
+            tab.call("POST", "/api/session/refresh", "", Map.of(), ATTEMPTS);
+        }
+        sale.answers().stream()
+                .filter(path -> !document.contains('"' + path + '"'))
+                .forEach(tab::get);
+        int stores = document.indexOf('"' + STORES + '"');
+        store = stores < 0 ? null : field(document.substring(stores), "id");
+        results.loads.addSince(began);
+        tab.connect(List.of(sale.state(), "/api/closure"));
+    }
+
+    private void logIn(Login login, List<String> assets) {
+        tab.get("/login");
+        assets.forEach(tab::get);
+        tab.get("/api/closure");
+        tab.get("/api/login-providers");
+        var credentials = Map.of("email", login.email(), "password", login.password());
+        tab.call(
+                "POST",
+                "/api/session",
+                JsonMapper.shared().writeValueAsString(credentials),
+                Map.of(),
+                1);
+        tab.get("/api/users/me");
+    }
+
+    /// Presses the button, and waits for the answer and, after a win, until the order can be paid.
+    ///
+    /// @param clickAt all times are measured from this moment, even if the generator is late
+    /// @return the id of the order; null unless the customer has won a bottle
+    @Nullable String click(long clickAt) {
+        tab.idleUntil(clickAt);
+        var answer = enter();
+        boolean hasWon = answer.status() == 201;
+        if (!hasWon && !answer.body().contains(sale.isRelease() ? "SOLD_OUT" : "WAITING")) {
+            throw new IllegalStateException(
+                    "entry answered " + answer.status() + " " + field(answer.body(), "code"));
+        }
+        results.answers.addSince(clickAt);
+        if (!tab.isConnected() && !(hasWon && sale.isRelease())) {
+            tab.get(sale.state());
+        }
+        var order = hasWon && sale.isRelease() ? field(answer.body(), "orderId") : null;
+        if (order != null) {
+            awaitPayable(order, answer.isPushed(), clickAt + PATIENCE);
+        }
+        if (hasWon) {
+            results.wins.addSince(clickAt);
+        }
+        return order;
+    }
+
+    private Answer enter() {
+        var key =
+                Long.toString(between(0, Long.MAX_VALUE - 1), 36)
+                        + "-"
+                        + Long.toString(between(0, Long.MAX_VALUE - 1), 36);
+        int attempt = 1;
+        while (true) {
+            var answer = enterOnce(key);
+            boolean isOpening = now() - sale.start().toEpochMilli() < OPENS_WITHIN;
+            if (answer.status() == 409 && isOpening && answer.body().contains("EVENT_NOT_OPEN")) {
+                results.setback("entry answered EVENT_NOT_OPEN");
+                waitFor(between(250, 500));
+            } else if ((answer.status() == 0 || answer.status() >= 502) && attempt < ATTEMPTS) {
+                results.setback("entry answered " + answer.status());
+                waitFor(1000L * Math.max(attempt++, 2));
+            } else {
+                return answer;
+            }
+        }
+    }
+
+    private Answer enterOnce(String key) {
+        var quantity = sale.isRelease() ? "\"quantity\":1" : "";
+        tab.say(
+                "{\"type\":\"enter\",\"id\":1,\"path\":\""
+                        + sale.entries()
+                        + "\","
+                        + (sale.isRelease() ? quantity + "," : "")
+                        + "\"key\":\""
+                        + key
+                        + "\"}");
+        var frame = tab.isConnected() ? tab.await(now() + ANSWER_TIMEOUT, this::isAnswer) : null;
+        if (frame != null) {
+            int status = frame.indexOf("\"status\":") + "\"status\":".length();
+            return new Answer(Integer.parseInt(frame, status, status + 3, 10), frame, true);
+        }
+        results.setback("entry sent as a request");
+        var response =
+                tab.send(
+                        "POST",
+                        sale.entries(),
+                        "{" + quantity + "}",
+                        Map.of("Idempotency-Key", key));
+        return new Answer(response.status(), response.text(), false);
+    }
+
+    private boolean isAnswer(String frame) {
+        notePayable(frame);
+        return frame.startsWith("{\"type\":\"answer\"");
+    }
+
+    private boolean notePayable(String frame) {
+        isPayable |= frame.contains("\"NOTPAYED\"");
+        return isPayable;
+    }
+
+    private void awaitPayable(String order, boolean isPushed, long until) {
+        var path = "/api/orders/" + order;
+        if (!isPushed) {
+            notePayable(tab.get(path).text());
+        }
+        while (!isPayable) {
+            if (now() > until) {
+                throw new IllegalStateException("the order could not be paid in time");
+            }
+            if (tab.await(now() + ORDER_PACE, this::notePayable) == null) {
+                notePayable(tab.get(path).text());
+            }
+        }
+        if (store == null) {
+            store = field(tab.get(STORES).text(), "id");
+        }
+    }
+
+    /// Chooses the first store, pays on the provider's page, and comes back to the order's page.
+    ///
+    /// @param approving milliseconds that the customer spends on the provider's page
+    void pay(String order, long approving) throws IOException, InterruptedException {
+        var path = "/api/orders/" + order;
+        tab.call(
+                "PUT",
+                path + "/fulfilment",
+                "{\"type\":\"PICKUP\",\"storeId\":\"" + store + "\"}",
+                Map.of(),
+                ATTEMPTS);
+        var session =
+                tab.call(
+                        "POST",
+                        path + "/payment-sessions",
+                        "{\"termsVersion\":\"template\"}",
+                        Map.of(),
+                        ATTEMPTS);
+        tab.leavePage();
+        waitFor(approving);
+        var wayBack = approve(field(session.text(), "url"));
+
+        long began = now();
+        tab.get(wayBack.getRawPath() + "?" + wayBack.getRawQuery());
+        List.of("/api/closure", path, path + "/timeline").forEach(tab::get);
+        tab.connect(List.of("/api/closure"));
+        List.of(STORES, "/api/products/" + sale.wine()).forEach(tab::get);
+        var token = wayBack.getQuery().split("[=&]", -1)[1];
+        tab.call(
+                "POST",
+                path + "/payment",
+                "{\"method\":\"CARD\",\"token\":\"" + token + "\"}",
+                Map.of("Idempotency-Key", order),
+                ATTEMPTS);
+        var status = field(tab.get(path).text(), "status");
+        tab.get(path + "/timeline");
+        while (status.equals("PAYING") && now() < began + PATIENCE) {
+            var paid = tab.await(now() + ORDER_PACE, frame -> frame.contains("\"PREPARING\""));
+            status = field(paid == null ? tab.get(path).text() : paid, "status");
+            tab.get(path + "/timeline");
+        }
+        if (!status.equals("PREPARING")) {
+            throw new IllegalStateException("a paid order is " + status);
+        }
+        results.payments.addSince(began);
+        tab.get(path + "/refunds?all=true");
+        waitFor(SOON);
+        List.of(path + "/timeline", path + "/refunds?all=true").forEach(tab::get);
+    }
+
+    private URI approve(String page) throws IOException, InterruptedException {
+        var approval =
+                HttpRequest.newBuilder(URI.create(page + "/approval"))
+                        .POST(HttpRequest.BodyPublishers.noBody());
+        var response = provider.send(approval.build(), HttpResponse.BodyHandlers.discarding());
+        return response.headers()
+                .firstValue("Location")
+                .map(URI::create)
+                .orElseThrow(() ->
+                        new IllegalStateException(
+                                "the provider answered " + response.statusCode()));
+    }
+
+    private void waitFor(long millis) {
+        tab.idleUntil(now() + millis);
+    }
+
+    /// The first string of this name; empty if there is none. A JSON parser would take the
+    /// processors from the mall while the crowd is answered.
+    private static String field(String json, String name) {
+        var prefix = '"' + name + "\":\"";
+        int start = json.indexOf(prefix) + prefix.length();
+        return start < prefix.length() ? "" : json.substring(start, json.indexOf('"', start));
+    }
+
+    /// @param isPushed whether it came on the connection
+    private record Answer(int status, String body, boolean isPushed) {}
+}

@@ -1,0 +1,61 @@
+package com.winemall.gateway.authentication;
+
+import com.winemall.tokens.TokenDecoder;
+import java.util.Optional;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/// Finds out who has sent an access token.
+@Component
+public class Identities {
+
+    private final TokenDecoder tokens;
+    private final Revocations revocations;
+
+    Identities(TokenDecoder tokens, Revocations revocations) {
+        this.tokens = tokens;
+        this.revocations = revocations;
+    }
+
+    /// The member who is logged in by the cookie of a request for a document, if there is one.
+    public Mono<Optional<Jwt>> memberOf(ServerHttpRequest request) {
+        var cookie = AccessCookie.of(request);
+        return cookie == null
+                ? Mono.just(Optional.empty())
+                : verify(cookie)
+                        .map(it ->
+                                it instanceof Identity.Customer(var token)
+                                        ? Optional.of(token)
+                                        : Optional.empty());
+    }
+
+    /// Does not block.
+    Mono<Identity> verify(String token) {
+        var cached = tokens.cached(token);
+        return cached == null
+                ? Mono.fromCallable(() -> verifyNow(token)).subscribeOn(Schedulers.boundedElastic())
+                : Mono.just(of(cached));
+    }
+
+    /// Blocks if the public keys have to be fetched.
+    public Identity verifyNow(String token) {
+        try {
+            return of(tokens.decode(token));
+        } catch (BadJwtException _) {
+            return new Identity.InvalidToken();
+        } catch (JwtException _) {
+            return new Identity.KeysUnavailable();
+        }
+    }
+
+    private Identity of(Jwt token) {
+        return token.getSubject() == null || revocations.include(token)
+                ? new Identity.InvalidToken()
+                : new Identity.Customer(token);
+    }
+}

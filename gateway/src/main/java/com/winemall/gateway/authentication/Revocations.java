@@ -1,0 +1,105 @@
+package com.winemall.gateway.authentication;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.gateway.routing.UpstreamService;
+import com.winemall.tokens.Revocation;
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BinaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtClaimNames;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The access tokens that user-service has revoked. The list is read every second, and the last one
+/// stays in force while user-service is down.
+@Component
+public class Revocations {
+
+    private static final Logger log = LoggerFactory.getLogger(Revocations.class);
+
+    private static final Upstream USER_SERVICE =
+            new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
+    private static final Duration READ_INTERVAL = Duration.ofSeconds(1);
+
+    /// Longer than any access token lives.
+    private static final Duration KEPT_FOR = Duration.ofHours(1);
+
+    private final ServiceCalls calls;
+    private final JsonMapper json;
+
+    /// Lists are merged into it, so an older list that arrives late takes no revocation back.
+    private final Cache<String, Revocation> known =
+            Caffeine.newBuilder().expireAfterWrite(KEPT_FOR).build();
+
+    private final AtomicBoolean isFailing = new AtomicBoolean();
+    private Disposable reading = Disposables.disposed();
+
+    Revocations(ServiceCalls calls, JsonMapper json) {
+        this.calls = calls;
+        this.json = json;
+    }
+
+    /// @param token verified
+    public boolean include(Jwt token) {
+        var revocation =
+                token.getClaims().get(JwtClaimNames.SUB) instanceof String id
+                        ? known.getIfPresent(id)
+                        : null;
+        return revocation != null && revocation.includes(token);
+    }
+
+    /// Reads the list now. A failure is logged, and the next reading makes up for it.
+    Mono<Void> read() {
+        return calls.get(USER_SERVICE, "/revocations", Map.of())
+                .doOnNext(this::merge)
+                .doOnError(failure -> {
+                    if (!isFailing.getAndSet(true)) {
+                        log.atWarn()
+                                .addKeyValue("reason", failure.toString())
+                                .log("revoked access tokens not read; will be retried");
+                    }
+                })
+                .onErrorComplete()
+                .then();
+    }
+
+    private void merge(ServiceCalls.Response response) {
+        if (!response.isOk()) {
+            throw new IllegalStateException("user-service answered " + response.status());
+        }
+        for (var revocation : json.readValue(response.body(), Revocation[].class)) {
+            known.asMap()
+                    .merge(
+                            revocation.customerId(),
+                            revocation,
+                            BinaryOperator.maxBy(
+                                    Comparator.comparingLong(Revocation::firstVersion)));
+        }
+        isFailing.set(false);
+    }
+
+    @EventListener(ApplicationStartedEvent.class)
+    void start() {
+        reading = Mono.defer(this::read).then(Mono.delay(READ_INTERVAL)).repeat().subscribe();
+    }
+
+    @PreDestroy
+    void stop() {
+        reading.dispose();
+    }
+}

@@ -1,0 +1,8 @@
+package com.winemall.gateway.entries;
+
+import java.util.Map;
+
+/// The response to an entry, whichever way it came.
+///
+/// @param body as JSON; a problem document if the status is 400 or more
+public record EntryResponse(int status, Map<String, String> headers, String body) {}

@@ -1,0 +1,232 @@
+package com.winemall.gateway.live;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.gateway.authentication.Revocations;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+
+/// The pages that are connected to this gateway. A connection has the rights of its access token,
+/// and ends within a second or two when the token expires or is revoked.
+@Component
+class OpenPages implements OrderFeed.Listener, SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(OpenPages.class);
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    /// Further visitors at the same address poll.
+    private static final int VISITORS_PER_ADDRESS_MAX = 100;
+
+    private static final byte[] RESYNC = "{\"type\":\"resync\"}".getBytes(UTF_8);
+
+    private final Set<Page> all = ConcurrentHashMap.newKeySet();
+    private final Map<String, List<Page>> byCustomer = new ConcurrentHashMap<>();
+    private final AtomicInteger visitors = new AtomicInteger();
+    private final Map<InetAddress, Integer> visitorsByAddress = new ConcurrentHashMap<>();
+    private final Map<CloseReason, Counter> closed = new EnumMap<>(CloseReason.class);
+    private final ConnectionSettings settings;
+    private final OrderFeed feed;
+    private final Watches watches;
+    private final Revocations revocations;
+    private final Clock clock;
+    private volatile Disposable checking = Disposables.disposed();
+
+    OpenPages(
+            ConnectionSettings settings,
+            OrderFeed feed,
+            Watches watches,
+            Revocations revocations,
+            MeterRegistry meters,
+            Clock clock) {
+        this.settings = settings;
+        this.feed = feed;
+        this.watches = watches;
+        this.revocations = revocations;
+        this.clock = clock;
+        Gauge.builder("winemall.live.connections", all, Set::size)
+                .description("Open WebSockets")
+                .register(meters);
+        for (var reason : CloseReason.values()) {
+            closed.put(
+                    reason,
+                    Counter.builder("winemall.live.closed")
+                            .description("WebSockets that the gateway has closed")
+                            .tag("reason", reason.name())
+                            .register(meters));
+        }
+    }
+
+    /// Whether this gateway takes another connection of a member, or of a visitor without a token.
+    boolean hasRoom(@Nullable Jwt token) {
+        return isRunning()
+                && all.size() < settings.max()
+                && (token != null || visitors.get() < settings.max() / 2);
+    }
+
+    /// Requests are accepted for some seconds longer, because clocks differ.
+    boolean hasExpired(Jwt token) {
+        return !clock.instant().isBefore(Objects.requireNonNull(token.getExpiresAt()));
+    }
+
+    /// Whether this member, or the visitors at this address, have as many connections as they may.
+    boolean hasTooMany(@Nullable Jwt token, InetAddress address) {
+        if (token == null) {
+            return visitorsByAddress.getOrDefault(address, 0) >= VISITORS_PER_ADDRESS_MAX;
+        }
+        return byCustomer.getOrDefault(token.getSubject(), List.of()).size()
+                >= settings.perCustomerMax();
+    }
+
+    /// Keeps a page until its channel is closed.
+    @SuppressWarnings("FutureReturnValueIgnored") // it is the future that is listened to
+    Page add(Channel channel, InetAddress address, @Nullable Jwt token) {
+        var page = new Page(channel, address, token, this::count);
+        all.add(page);
+        if (token == null) {
+            visitors.incrementAndGet();
+            visitorsByAddress.merge(address, 1, Integer::sum);
+        } else {
+            // The feed is told inside of compute, so that it gets the requests of one customer in
+            // order.
+            byCustomer.compute(
+                    token.getSubject(),
+                    (_, others) ->
+                            with(page, token, Objects.requireNonNullElse(others, List.of())));
+        }
+        // As a task of its own: a failed write closes the channel while its customer is being
+        // updated.
+        channel.closeFuture()
+                .addListener(_ -> channel.eventLoop().execute(() -> remove(page, address)));
+        if (!isRunning()) {
+            page.close(CloseReason.SHUTDOWN);
+        }
+        return page;
+    }
+
+    private List<Page> with(Page page, Jwt token, List<Page> others) {
+        if (others.size() >= settings.perCustomerMax()) {
+            page.close(CloseReason.TOO_MANY_CONNECTIONS);
+            return others;
+        }
+        feed.subscribe(token);
+        return Stream.concat(others.stream(), Stream.of(page)).toList();
+    }
+
+    private void remove(Page page, InetAddress address) {
+        all.remove(page);
+        watches.replace(page, List.of());
+        var customer = page.customer();
+        if (customer == null) {
+            visitors.decrementAndGet();
+            visitorsByAddress.computeIfPresent(
+                    address, (_, count) -> count == 1 ? null : count - 1);
+            return;
+        }
+        byCustomer.computeIfPresent(
+                customer,
+                (_, pages) -> {
+                    var others = pages.stream().filter(it -> !it.equals(page)).toList();
+                    if (others.isEmpty()) {
+                        feed.unsubscribe(customer);
+                    }
+                    return others.isEmpty() ? null : others;
+                });
+    }
+
+    private void count(CloseReason reason) {
+        Objects.requireNonNull(closed.get(reason)).increment();
+    }
+
+    @Override
+    public void changed(OrderFeed.Update update) {
+        // This waits for a page that is being added, whose current orders may be in this update.
+        byCustomer.computeIfPresent(
+                update.customerId(),
+                (_, pages) -> {
+                    pages.forEach(page -> page.send(update));
+                    return pages;
+                });
+    }
+
+    @Override
+    public void connected() {
+        for (var page : all) {
+            var token = page.token();
+            if (token == null) {
+                continue;
+            }
+            feed.subscribe(token);
+            if (page.watched() == null) {
+                page.close(CloseReason.CHANGES_MISSED);
+            } else {
+                page.send(RESYNC);
+            }
+        }
+    }
+
+    private void checkAll() {
+        long nanos = System.nanoTime();
+        for (var page : all) {
+            var token = page.token();
+            if (token != null && hasExpired(token)) {
+                page.close(CloseReason.EXPIRED);
+            } else if (token != null && revocations.include(token)) {
+                page.close(CloseReason.REVOKED);
+            } else {
+                page.keepAlive(settings, nanos);
+            }
+        }
+    }
+
+    @Override
+    public void start() {
+        checking =
+                Flux.interval(CHECK_INTERVAL)
+                        .onBackpressureDrop()
+                        .doOnNext(_ -> checkAll())
+                        .doOnError(e ->
+                                log.atError()
+                                        .setCause(e)
+                                        .log("check of connections failed; will be retried"))
+                        .retry()
+                        .subscribe();
+        feed.start(this);
+    }
+
+    /// Tells all pages to connect again. The web server would wait for their connections as it does
+    /// for requests in progress.
+    @Override
+    public void stop() {
+        checking.dispose();
+        feed.stop();
+        all.forEach(page -> page.close(CloseReason.SHUTDOWN));
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !checking.isDisposed();
+    }
+}

@@ -1,0 +1,76 @@
+package com.winemall.gateway.live;
+
+import com.winemall.gateway.entries.Entries;
+import com.winemall.gateway.entries.EntryResponse;
+import java.time.Clock;
+import org.springframework.http.HttpHeaders;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Does what a page asks for on its connection. `docs/http-api.md` describes the frames.
+@Component
+class PageRequests {
+
+    private final Watches watches;
+    private final Entries entries;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    PageRequests(Watches watches, Entries entries, JsonMapper json, Clock clock) {
+        this.watches = watches;
+        this.entries = entries;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    /// Ignores other frames, which some clients send to keep their connection open.
+    void handle(Page page, String text) {
+        JsonNode request;
+        try {
+            request = json.readTree(text);
+        } catch (JacksonException _) {
+            return;
+        }
+        var type = request.path("type").stringValue("");
+        if (type.equals("watch")) {
+            watch(page, request);
+        } else if (type.equals("enter")) {
+            enter(page, request);
+        }
+    }
+
+    private void watch(Page page, JsonNode request) {
+        page.send("{\"type\":\"watching\",\"now\":" + clock.millis() + "}");
+        watches.replace(
+                page, request.path("paths").valueStream().map(it -> it.stringValue("")).toList());
+    }
+
+    private void enter(Page page, JsonNode request) {
+        var token = page.token();
+        var quantity = request.path("quantity");
+        long id = request.path("id").longValue(0);
+        var _ =
+                entries.enter(
+                                page.sender(),
+                                token == null ? null : token.getTokenValue(),
+                                request.path("path").stringValue(""),
+                                quantity.isMissingNode() ? 1 : quantity.intValue(0),
+                                request.path("key").stringValue(null),
+                                request.path("ticket").stringValue(null))
+                        .thenAccept(response -> page.send(answer(id, response)));
+    }
+
+    /// The service's body is passed on without being read.
+    private static String answer(long id, EntryResponse response) {
+        var retryAfter = response.headers().get(HttpHeaders.RETRY_AFTER);
+        return "{\"type\":\"answer\",\"id\":"
+                + id
+                + ",\"status\":"
+                + response.status()
+                + (retryAfter == null ? "" : ",\"retryAfter\":" + retryAfter)
+                + (response.body().isEmpty() ? "" : ",\"body\":" + response.body())
+                + "}";
+    }
+}

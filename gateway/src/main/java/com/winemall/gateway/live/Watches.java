@@ -1,0 +1,215 @@
+package com.winemall.gateway.live;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.gateway.overload.Load;
+import com.winemall.gateway.overload.Priority;
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.shared.SharedAnswers;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+
+/// Pushes shared answers, such as the state of a release, to the pages that watch them. Each is
+/// read once a second and encoded once, however many pages there are. Pushing has a fixed pace and
+/// is the first work to stop under load, so a page may skip states, but always gets the latest.
+@Component
+class Watches {
+
+    private static final Logger log = LoggerFactory.getLogger(Watches.class);
+
+    /// How many paths one page may watch.
+    static final int PATHS_MAX = 5;
+
+    private static final Duration TICK = Duration.ofMillis(250);
+
+    /// With 10,000 pages and an answer that changes all the time, each page gets one every five
+    /// seconds.
+    private static final int FRAMES_PER_TICK = 500;
+
+    /// For all pages together. Each path costs a service a request a second.
+    private static final int WATCHES_MAX = 200;
+
+    /// The service's time, which differs in each answer about a release.
+    private static final Pattern NOW = Pattern.compile("\"now\":\"[^\"]*\"");
+
+    private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+    private final SharedAnswers shared;
+    private final Load load;
+    private Disposable ticking = Disposables.disposed();
+
+    Watches(SharedAnswers shared, Load load) {
+        this.shared = shared;
+        this.load = load;
+    }
+
+    /// Lets a page watch these paths instead of its earlier ones. Paths that are not shared with
+    /// its customer are left out, and the page goes on asking for those.
+    void replace(Page page, List<String> wanted) {
+        var paths =
+                wanted.stream()
+                        .distinct()
+                        .limit(PATHS_MAX)
+                        .filter(it -> shared.has(it, page.token()))
+                        .toList();
+        var before = Objects.requireNonNullElse(page.watched(), List.<String>of());
+        page.watch(paths);
+        for (var path : before) {
+            if (!paths.contains(path)) {
+                watches.computeIfPresent(path, (_, watch) -> watch.without(page));
+            }
+        }
+        for (var path : paths) {
+            if (watches.size() < WATCHES_MAX || watches.containsKey(path)) {
+                watches.compute(
+                        path, (_, watch) -> (watch == null ? new Watch(path) : watch).with(page));
+            }
+        }
+    }
+
+    private void tick() {
+        if (load.admits(Priority.WATCHING)) {
+            watches.values().forEach(Watch::tick);
+        }
+    }
+
+    @PostConstruct
+    void start() {
+        ticking =
+                Flux.interval(TICK)
+                        .onBackpressureDrop()
+                        .doOnNext(_ -> tick())
+                        .doOnError(e ->
+                                log.atError()
+                                        .setCause(e)
+                                        .log("pushing to pages failed; will be retried"))
+                        .retry()
+                        .subscribe();
+    }
+
+    @PreDestroy
+    void stop() {
+        ticking.dispose();
+    }
+
+    /// One state of an answer.
+    ///
+    /// @param content what tells it from other states
+    @SuppressWarnings("ArrayRecordComponent") // compared by content only
+    private record State(String content, byte[] frame) {}
+
+    /// The pages that watch one path.
+    private final class Watch {
+
+        private static final String NOTHING = "nothing yet";
+
+        private final String path;
+
+        /// With the content that each was sent last.
+        private final Map<Page, String> pages = new ConcurrentHashMap<>();
+
+        private final AtomicBoolean isReading = new AtomicBoolean();
+        private final AtomicBoolean hasNews = new AtomicBoolean();
+        private volatile @Nullable State latest;
+
+        /// The pages that the present round of pushing has not reached yet.
+        private Iterator<Page> round = Collections.emptyIterator();
+
+        Watch(String path) {
+            this.path = path;
+        }
+
+        /// The next tick sends the page the present state, even if it has had it before.
+        Watch with(Page page) {
+            pages.put(page, NOTHING);
+            hasNews.set(true);
+            return this;
+        }
+
+        /// Returns null if that was the last page.
+        @Nullable Watch without(Page page) {
+            pages.remove(page);
+            return pages.isEmpty() ? null : this;
+        }
+
+        void tick() {
+            read();
+            var state = latest;
+            if (state == null) {
+                return;
+            }
+            push(state);
+            // What is not found is no longer read, once all pages have been told.
+            if (state.content().isEmpty() && !round.hasNext()) {
+                watches.remove(path, this);
+            }
+        }
+
+        private void push(State state) {
+            if (!round.hasNext() && hasNews.getAndSet(false)) {
+                round = pages.keySet().iterator();
+            }
+            for (int sent = 0; sent < FRAMES_PER_TICK && round.hasNext(); ) {
+                var page = round.next();
+                var before = pages.get(page);
+                if (before != null
+                        && !before.equals(state.content())
+                        && pages.replace(page, before, state.content())) {
+                    page.send(state.frame());
+                    sent++;
+                }
+            }
+        }
+
+        /// While the service does not respond, the pages keep the last state, and the next tick
+        /// asks again.
+        private void read() {
+            var reader = pages.keySet().stream().findAny();
+            if (reader.isPresent() && isReading.compareAndSet(false, true)) {
+                shared.get(path, reader.get().token())
+                        .doFinally(_ -> isReading.set(false))
+                        .subscribe(
+                                this::take,
+                                e -> log.atDebug().setCause(e).log("watched answer not read"));
+            }
+        }
+
+        /// A frame without a body tells the page to ask for itself, which then learns what is
+        /// wrong.
+        private void take(ServiceCalls.Response answer) {
+            var body = answer.isOk() ? ",\"body\":" + answer.body() : "";
+            var content = NOW.matcher(body).replaceAll("");
+            if (!answer.isOk() && answer.status() != HttpStatus.NOT_FOUND.value()) {
+                return;
+            }
+            var before = latest;
+            var frame = "{\"type\":\"resource\",\"path\":\"" + path + "\"" + body + "}";
+            boolean isNews = before == null || !before.content().equals(content);
+            // An unchanged content stays the same string, which makes comparing it for each page
+            // cheap.
+            latest =
+                    new State(
+                            before == null || isNews ? content : before.content(),
+                            frame.getBytes(UTF_8));
+            if (isNews) {
+                hasNews.set(true);
+            }
+        }
+    }
+}

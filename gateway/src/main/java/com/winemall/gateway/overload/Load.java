@@ -1,0 +1,97 @@
+package com.winemall.gateway.overload;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.HttpResources;
+import reactor.netty.resources.LoopResources;
+
+/// How busy this gateway is. It knows three signs of overload: event loops that are late because
+/// the processors are busy, entries that wait, and reading requests that pile up behind slow
+/// services.
+@Component
+public class Load {
+
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
+
+    /// The lag is the least of so many probes, so that a single pause of the JVM sheds nothing.
+    private static final int PROBES = 3;
+
+    private final AtomicInteger entries = new AtomicInteger();
+    private final AtomicInteger requests = new AtomicInteger();
+    private final long[] lagsNanos = new long[PROBES];
+    private int probes;
+    private volatile long lagNanos;
+    private Disposable probing = Disposables.disposed();
+
+    Load(MeterRegistry meters) {
+        Gauge.builder("winemall.entries.waiting", entries::get)
+                .description("Entries and claims that wait at the gateway for their answer")
+                .register(meters);
+    }
+
+    /// Whether work of this priority is done now.
+    public boolean admits(Priority priority) {
+        return lagNanos <= priority.lagMax.toNanos()
+                && entries.get() <= priority.entriesMax
+                && requests.get() <= priority.requestsMax;
+    }
+
+    /// Counts an entry until it has its outcome.
+    public void countEntry(CompletableFuture<?> outcome) {
+        entries.incrementAndGet();
+        var _ = outcome.whenComplete((_, _) -> entries.decrementAndGet());
+    }
+
+    /// Counts a request until its response begins, so that a client that reads slowly is no load.
+    Mono<Void> countRequest(Mono<Void> serving, ServerHttpResponse response) {
+        var isCounted = new AtomicBoolean();
+        Runnable end = () -> requests.addAndGet(isCounted.getAndSet(false) ? -1 : 0);
+        response.beforeCommit(() -> Mono.fromRunnable(end));
+        return serving.doFirst(
+                        () -> {
+                            requests.incrementAndGet();
+                            isCounted.set(true);
+                        })
+                .doFinally(_ -> end.run());
+    }
+
+    /// The next probe goes to the next event loop, when the last one has come back.
+    @PostConstruct
+    void start() {
+        var loops = HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE);
+        probing =
+                Mono.delay(PROBE_INTERVAL)
+                        .then(Mono.defer(() -> probe(loops.next())))
+                        .repeat()
+                        .subscribe(this::record);
+    }
+
+    private static Mono<Long> probe(Executor loop) {
+        long sent = System.nanoTime();
+        return Mono.fromFuture(CompletableFuture.supplyAsync(() -> System.nanoTime() - sent, loop));
+    }
+
+    private synchronized void record(long nanos) {
+        probes = (probes + 1) % PROBES;
+        lagsNanos[probes] = nanos;
+        lagNanos = Arrays.stream(lagsNanos).min().orElseThrow();
+    }
+
+    @PreDestroy
+    void stop() {
+        probing.dispose();
+    }
+}

@@ -1,0 +1,145 @@
+package com.winemall.gateway.overload;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.gateway.authentication.PublicPaths;
+import com.winemall.gateway.problem.ProblemWriter;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.stereotype.Component;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import reactor.core.publisher.Mono;
+
+/// Refuses requests of a low [Priority] while the gateway is overloaded. That happens before a
+/// route is looked for, a token is verified or Redis is asked, so a refusal is cheap.
+@Component
+@Order(Ordered.HIGHEST_PRECEDENCE + 3)
+class LoadShedding implements WebFilter {
+
+    /// The least urgency of RFC 9218. Pages send it with their polls.
+    private static final String BACKGROUND = "u=7";
+
+    private static final String VISITORS_CONNECTION = "/api/live";
+
+    /// Browsers load a document again at different times, so that they do not all come back at
+    /// once.
+    private static final int RELOAD_SECONDS_MIN = 2;
+
+    private static final int RELOAD_TIMES = 5;
+
+    private static final byte[] BUSY_PAGE =
+            """
+            <!doctype html>
+            <meta charset="utf-8" />
+            <meta name="viewport" content="width=device-width, initial-scale=1" />
+            <meta name="color-scheme" content="light dark" />
+            <link rel="icon" href="data:," />
+            <title>잠시만 기다려 주세요 · One moment, please</title>
+            <p lang="ko">지금 접속이 많습니다. 몇 초 뒤에 이 페이지가 자동으로 열립니다.</p>
+            <p lang="en">The shop is very busy. This page will open by itself in a few seconds.</p>
+            """
+                    .getBytes(UTF_8);
+
+    private final Load load;
+    private final ProblemWriter problems;
+    private final Map<Priority, Counter> shed = new EnumMap<>(Priority.class);
+    private final AtomicInteger documents = new AtomicInteger();
+
+    LoadShedding(Load load, ProblemWriter problems, MeterRegistry meters) {
+        this.load = load;
+        this.problems = problems;
+        for (var priority : List.of(Priority.WATCHING, Priority.BROWSING)) {
+            shed.put(
+                    priority,
+                    Counter.builder("winemall.requests.shed")
+                            .description("Requests that were refused because of overload")
+                            .tag("priority", priority.name())
+                            .register(meters));
+        }
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+        var request = exchange.getRequest();
+        var priority = priorityOf(request);
+        if (load.admits(priority)) {
+            return isReading(request)
+                    ? load.countRequest(chain.filter(exchange), exchange.getResponse())
+                    : chain.filter(exchange);
+        }
+        Objects.requireNonNull(shed.get(priority)).increment();
+        return isForDocument(request)
+                ? busyPage(exchange.getResponse())
+                : problems.unavailable(exchange);
+    }
+
+    private static Priority priorityOf(ServerHttpRequest request) {
+        if (!request.getMethod().equals(HttpMethod.GET)) {
+            return Priority.BUYING;
+        }
+        var path = request.getPath().value();
+        if (BACKGROUND.equals(request.getHeaders().getFirst("Priority"))
+                || path.equals(VISITORS_CONNECTION)) {
+            return Priority.WATCHING;
+        }
+        // Customers pay on these pages, and return to them from the payment provider.
+        if (path.startsWith("/orders/") || path.startsWith("/pay/")) {
+            return Priority.BUYING;
+        }
+        return isUpgrade(request)
+                        || isForDocument(request)
+                        || (path.startsWith("/api/") && PublicPaths.include(request))
+                ? Priority.BROWSING
+                : Priority.BUYING;
+    }
+
+    /// A request that announces a body could keep the gateway waiting for it, and so fake an
+    /// overload.
+    private static boolean isReading(ServerHttpRequest request) {
+        var headers = request.getHeaders();
+        return request.getMethod().equals(HttpMethod.GET)
+                && !isUpgrade(request)
+                && headers.getContentLength() <= 0
+                && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
+    }
+
+    private static boolean isUpgrade(ServerHttpRequest request) {
+        return request.getHeaders().getUpgrade() != null;
+    }
+
+    private static boolean isForDocument(ServerHttpRequest request) {
+        var accepted = request.getHeaders().getFirst(HttpHeaders.ACCEPT);
+        return accepted != null && accepted.startsWith(MediaType.TEXT_HTML_VALUE);
+    }
+
+    /// Browsers ignore `Retry-After`, but obey `Refresh`.
+    private Mono<Void> busyPage(ServerHttpResponse response) {
+        var seconds =
+                Integer.toString(
+                        RELOAD_SECONDS_MIN
+                                + Math.floorMod(documents.getAndIncrement(), RELOAD_TIMES));
+        var headers = response.getHeaders();
+        response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
+        headers.setContentType(MediaType.TEXT_HTML);
+        headers.setContentLength(BUSY_PAGE.length);
+        headers.setCacheControl("no-store");
+        headers.set(HttpHeaders.RETRY_AFTER, seconds);
+        headers.set("Refresh", seconds);
+        return response.writeWith(Mono.just(response.bufferFactory().wrap(BUSY_PAGE)));
+    }
+}

@@ -1,0 +1,6 @@
+/// Sheds load by priority, so that entries and payments are served when not everything can be (ADR
+/// 52).
+@NullMarked
+package com.winemall.gateway.overload;
+
+import org.jspecify.annotations.NullMarked;

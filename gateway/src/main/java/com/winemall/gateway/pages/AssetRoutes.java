@@ -1,0 +1,55 @@
+package com.winemall.gateway.pages;
+
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.springframework.boot.reactor.netty.NettyRouteProvider;
+import reactor.netty.http.server.HttpServerRequest;
+import reactor.netty.http.server.HttpServerResponse;
+import reactor.netty.http.server.HttpServerRoutes;
+
+/// Serves the scripts and styles of the pages. They are three quarters of a crowd's requests, and
+/// need no filter, so the web server answers them before the framework sees them.
+final class AssetRoutes implements NettyRouteProvider {
+
+    private final Supplier<Bundle> bundle;
+
+    AssetRoutes(Supplier<Bundle> bundle) {
+        this.bundle = bundle;
+    }
+
+    /// An unknown asset is left to the framework, which answers with a problem document.
+    @Override
+    public HttpServerRoutes apply(HttpServerRoutes routes) {
+        return routes.route(request -> find(request) != null, this::send);
+    }
+
+    private Bundle.@Nullable Asset find(HttpServerRequest request) {
+        var method = request.method();
+        return request.uri().startsWith(Bundle.ASSETS)
+                        && (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD))
+                ? bundle.get()
+                        .asset(request.uri().substring(Bundle.ASSETS.length()).split("\\?", 2)[0])
+                : null;
+    }
+
+    private Publisher<Void> send(HttpServerRequest request, HttpServerResponse response) {
+        var asset = Objects.requireNonNull(find(request));
+        boolean isGzipped =
+                Content.takesGzip(request.requestHeaders().get(HttpHeaderNames.ACCEPT_ENCODING));
+        var body = asset.content().bytes(isGzipped);
+        if (isGzipped) {
+            response.header(HttpHeaderNames.CONTENT_ENCODING, "gzip");
+        }
+        return response.header(HttpHeaderNames.CONTENT_TYPE, asset.type())
+                .header(HttpHeaderNames.CONTENT_LENGTH, Integer.toString(body.length))
+                .header(HttpHeaderNames.CACHE_CONTROL, "max-age=31536000, public, immutable")
+                .header(HttpHeaderNames.VARY, "Accept-Encoding")
+                .header("X-Content-Type-Options", "nosniff")
+                .sendObject(Unpooled.wrappedBuffer(body));
+    }
+}

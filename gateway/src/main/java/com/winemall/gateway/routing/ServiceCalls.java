@@ -1,0 +1,83 @@
+package com.winemall.gateway.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import java.net.URI;
+import java.util.Map;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
+
+/// Makes the gateway's own calls to services, which belong to no single request of a client.
+@Component
+public class ServiceCalls {
+
+    private final LoadBalancer instances;
+    private final HttpClient http;
+    private final RoutingSettings settings;
+
+    ServiceCalls(LoadBalancer instances, HttpClient http, RoutingSettings settings) {
+        this.instances = instances;
+        this.http = http;
+        this.settings = settings;
+    }
+
+    /// Fails if no instance responds within the timeout of the upstream's profile.
+    public Mono<Response> get(Upstream upstream, String path, Map<String, String> headers) {
+        return call(upstream, HttpMethod.GET, path, headers, Mono.empty());
+    }
+
+    /// Like [#get].
+    ///
+    /// @param body as JSON
+    public Mono<Response> post(
+            Upstream upstream, String path, Map<String, String> headers, byte[] body) {
+        return call(
+                upstream,
+                HttpMethod.POST,
+                path,
+                headers,
+                Mono.just(body).map(Unpooled::wrappedBuffer));
+    }
+
+    private Mono<Response> call(
+            Upstream upstream,
+            HttpMethod method,
+            String path,
+            Map<String, String> headers,
+            Mono<ByteBuf> body) {
+        var client =
+                http.headers(sent -> {
+                    sent.set(HttpHeaderNames.ACCEPT, HttpHeaderValues.APPLICATION_JSON);
+                    sent.set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON);
+                    headers.forEach(sent::set);
+                });
+        return instances.call(
+                upstream,
+                address ->
+                        client.request(method)
+                                .uri(URI.create(address + path))
+                                .send(body)
+                                .responseSingle((response, content) ->
+                                        content.asString(UTF_8)
+                                                .defaultIfEmpty("")
+                                                .map(text ->
+                                                        new Response(
+                                                                response.status().code(), text)))
+                                .timeout(settings.timeout(upstream.profile())));
+    }
+
+    /// What a service has answered.
+    public record Response(int status, String body) {
+
+        public boolean isOk() {
+            return status == HttpStatus.OK.value();
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package com.winemall.gateway.shared;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.gateway.authentication.AccessToken;
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.tokens.AdultsOnly;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Reads each [Resource] for all who ask for it within a second. The gateway asks with headers of
+/// its own, so no visitor can change what the others get.
+@Component
+public class SharedAnswers {
+
+    private static final Duration SHARED_FOR = Duration.ofSeconds(1);
+    private static final int PATHS_MAX = 1_000;
+
+    /// Documents have no rate limit, so only a few calls for paths that may not exist are under way
+    /// at a time. They cannot hold up the paths that were found lately.
+    private static final int UNKNOWN_CALLS_MAX = 8;
+
+    /// How old an answer may be that is better than waiting for a new one.
+    private static final Duration RECENT = Duration.ofSeconds(15);
+
+    private final Cache<String, Mono<ServiceCalls.Response>> answers =
+            Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(SHARED_FOR).build();
+    private final Cache<String, ServiceCalls.Response> recent =
+            Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(RECENT).build();
+    private final Semaphore unknownCalls = new Semaphore(UNKNOWN_CALLS_MAX);
+    private final ServiceCalls calls;
+    private final boolean isForAdults;
+
+    @ConfigurationProperties("winemall.shop")
+    record AgeSettings(@DefaultValue("OFF") AdultsOnly adultCheck) {}
+
+    SharedAnswers(ServiceCalls calls, AgeSettings age) {
+        this.calls = calls;
+        this.isForAdults = age.adultCheck() == AdultsOnly.ACCESS;
+    }
+
+    /// Whether the answer at this path is shared, and this reader may have it.
+    ///
+    /// @param reader a verified token; null for a visitor who is not logged in
+    public boolean has(String path, @Nullable Jwt reader) {
+        return Resource.at(path).filter(resource -> mayRead(resource, reader)).isPresent();
+    }
+
+    /// The service's answer, which is at most a second old. It is empty unless [#has] is true, and
+    /// fails if the service does not respond.
+    public Mono<ServiceCalls.Response> get(String path, @Nullable Jwt reader) {
+        return Resource.at(path)
+                .filter(resource -> mayRead(resource, reader))
+                .map(resource ->
+                        answers.get(path, _ -> limited(path, read(resource, path, reader)).cache()))
+                .orElseGet(Mono::empty);
+    }
+
+    /// Like [#get], but if there is a good answer of the last seconds, it is used while a new one
+    /// is read. This is for documents: a crowd's page loads then never wait for a service, and the
+    /// page has the present state pushed as soon as it is connected.
+    public Mono<ServiceCalls.Response> getRecent(String path, @Nullable Jwt reader) {
+        var fresh = get(path, reader);
+        var last = has(path, reader) ? recent.getIfPresent(path) : null;
+        if (last == null) {
+            return fresh;
+        }
+        // If reading fails for long, there is no recent answer, and the next reader gets the error.
+        fresh.onErrorComplete().subscribe();
+        return Mono.just(last);
+    }
+
+    private boolean needsLogin(Resource resource) {
+        return switch (resource.audience) {
+            case ALL -> false;
+            case MEMBERS -> true;
+            case CATALOGUE -> isForAdults;
+        };
+    }
+
+    private boolean mayRead(Resource resource, @Nullable Jwt reader) {
+        if (!needsLogin(resource)) {
+            return true;
+        }
+        return reader != null
+                && (resource.audience == Resource.Audience.MEMBERS
+                        || Boolean.TRUE.equals(reader.getClaims().get("adult"))
+                        || AccessToken.isOfStaff(reader));
+    }
+
+    /// Where the service wants a login, it gets the token of the first reader in this second.
+    private Mono<ServiceCalls.Response> read(Resource resource, String path, @Nullable Jwt reader) {
+        Map<String, String> headers =
+                reader != null && needsLogin(resource)
+                        ? Map.of(HttpHeaders.AUTHORIZATION, "Bearer " + reader.getTokenValue())
+                        : Map.of();
+        return calls.get(new Upstream(resource.service, TimeoutProfile.LIVE), path, headers)
+                .doOnNext(answer -> {
+                    if (answer.isOk()) {
+                        recent.put(path, answer);
+                    } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {
+                        recent.invalidate(path);
+                    }
+                });
+    }
+
+    private Mono<ServiceCalls.Response> limited(String path, Mono<ServiceCalls.Response> call) {
+        if (recent.getIfPresent(path) != null) {
+            return call;
+        }
+        return Mono.defer(() ->
+                unknownCalls.tryAcquire()
+                        ? call.doFinally(_ -> unknownCalls.release())
+                        : Mono.error(new RejectedExecutionException("too many calls for pages")));
+    }
+}

@@ -1,0 +1,6 @@
+/// Answers of the API that are the same for all visitors. The gateway reads each once a second at
+/// most, however many pages want it (ADR 52).
+@NullMarked
+package com.winemall.gateway.shared;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// WebSockets between browsers and order-service.
-@NullMarked
-package com.winemall.gateway.websocket;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package com.winemall.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.gateway.overload.Load;
+import com.winemall.gateway.overload.Priority;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import reactor.netty.http.HttpResources;
+import reactor.netty.resources.LoopResources;
+
+@GatewayTest
+class OverloadIT {
+
+    private static final String[] POLL = {"Priority", "u=7"};
+    private static final String[] BROWSER = {"Accept", "text/html,*/*"};
+
+    private final int port;
+    private final Load load;
+    private final CompletableFuture<Void> answer = new CompletableFuture<>();
+
+    OverloadIT(@LocalServerPort int port, Load load) {
+        this.port = port;
+        this.load = load;
+    }
+
+    @AfterEach
+    void answerAll() {
+        answer.complete(null);
+        FakeBackends.ORDERS.forgetScripts();
+    }
+
+    @Test
+    void while_entries_wait_watchers_are_shed_first() {
+        letWait(100);
+
+        var poll = Client.of(port).getAsCustomer("/api/events/1", POLL);
+
+        assertThat(poll.code()).isEqualTo("SERVICE_UNAVAILABLE");
+        assertThat(poll.header("Retry-After")).isEqualTo("2");
+        assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, "/api/live"))).isEqualTo(503);
+        assertThat(Client.of(port).get("/basket", BROWSER).status()).isEqualTo(200);
+        assertThat(Client.of(port).get("/api/products").status()).isEqualTo(200);
+        assertThat(OpenPage.status(() -> OpenPage.ofMember(port, Tokens.of(Client.newCustomer()))))
+                .isEqualTo(101);
+    }
+
+    @Test
+    void page_loads_are_shed_next_and_payments_never() {
+        letWait(6_000);
+
+        var page = Client.of(port).get("/basket", BROWSER);
+
+        assertThat(page.status()).isEqualTo(503);
+        assertThat(page.header("Refresh")).isEqualTo(page.header("Retry-After")).matches("[2-6]");
+        assertThat(page.body()).contains("This page will open by itself");
+        assertThat(Client.of(port).get("/api/products").status()).isEqualTo(503);
+        var bearer = new String[] {"Authorization", "Bearer " + Tokens.of(Client.newCustomer())};
+        assertThat(Client.of(port).get("/orders/1", BROWSER).status()).isEqualTo(200);
+        assertThat(Client.of(port).get("/api/orders/1", bearer).status()).isEqualTo(200);
+        assertThat(Client.of(port).post("/api/orders/1/payment", bearer).status()).isEqualTo(200);
+    }
+
+    @Test
+    void pushes_wait_until_the_entries_are_answered() {
+        var release = "/api/events/" + UUID.randomUUID();
+        try (var page = OpenPage.ofVisitor(port, "/api/live")) {
+            letWait(100);
+            page.watching(release);
+            await().during(Duration.ofSeconds(1)).until(() -> page.frames("resource").isEmpty());
+
+            answer.complete(null);
+
+            page.await("resource");
+        }
+    }
+
+    @Test
+    void watchers_are_shed_while_the_event_loops_are_late() {
+        HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE).forEach(this::keepBusy);
+
+        await().atMost(OpenPage.TIMEOUT).until(() -> !load.admits(Priority.WATCHING));
+        answer.complete(null);
+
+        await().atMost(OpenPage.TIMEOUT).until(() -> load.admits(Priority.WATCHING));
+    }
+
+    private void keepBusy(Executor loop) {
+        loop.execute(() -> {
+            if (!answer.isDone()) {
+                LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
+                keepBusy(loop);
+            }
+        });
+    }
+
+    private void letWait(int entries) {
+        IntStream.range(0, entries).forEach(_ -> load.countEntry(answer));
+    }
+}

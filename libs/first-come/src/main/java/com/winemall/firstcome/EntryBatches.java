@@ -1,0 +1,183 @@
+package com.winemall.firstcome;
+
+import com.winemall.firstcome.EntryApi.Decision;
+import com.winemall.starter.outbox.Rush;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.ResponseEntity;
+import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Answers the entries that have waited at the gateway, in the order of their arrival (ADR 51).
+/// Each entry has its customer's token, and gets the response that it would get as a single
+/// request. An entry that causes an exception fails alone.
+public class EntryBatches {
+
+    private static final Logger log = LoggerFactory.getLogger(EntryBatches.class);
+
+    private final JwtDecoder tokens;
+    private final JsonMapper json;
+    private final Rush rush;
+
+    EntryBatches(JwtDecoder tokens, JsonMapper json, Rush rush) {
+        this.tokens = tokens;
+        this.json = json;
+        this.rush = rush;
+    }
+
+    /// Returns when all admissions of the batch are committed.
+    public <C> Replies answer(Batch batch, EntryApi<C> api) {
+        return rush.answer(batch.entries().size(), () -> answer(batch, new Run<>(api)));
+    }
+
+    private <C> Replies answer(Batch batch, Run<C> run) {
+        var slots = batch.entries().parallelStream().map(run::check).toList();
+        slots.stream()
+                .filter(slot -> slot.command != null)
+                .collect(Collectors.groupingBy(slot -> slot.poolId))
+                .forEach(run::decide);
+        return new Replies(slots.parallelStream().map(run::reply).toList());
+    }
+
+    /// The work on one batch.
+    private final class Run<C> {
+
+        private final EntryApi<C> api;
+
+        /// Most of a crowd gets the same refusal, which is encoded once.
+        private final Map<Refusal, Reply> refusals = new ConcurrentHashMap<>();
+
+        Run(EntryApi<C> api) {
+            this.api = api;
+        }
+
+        Slot<C> check(BatchedEntry entry) {
+            var slot = new Slot<C>(entry.poolId());
+            try {
+                slot.command =
+                        api.check(Caller.of(tokens.decode(entry.token())), entry).orElse(null);
+            } catch (RuntimeException e) {
+                slot.decision = refusal(problemOf(e, entry.poolId()));
+            }
+            return slot;
+        }
+
+        void decide(UUID poolId, List<Slot<C>> slots) {
+            var commands =
+                    slots.stream().map(slot -> Objects.requireNonNull(slot.command)).toList();
+            try {
+                var decisions = api.decide(poolId, commands).iterator();
+                slots.forEach(slot -> slot.decision = decisions.next());
+            } catch (RuntimeException e) {
+                if (slots.size() > 1 && !AdmissionService.isOutage(e)) {
+                    // A person who was admitted before the exception is told so now.
+                    slots.forEach(slot -> decide(poolId, List.of(slot)));
+                } else {
+                    var refusal = refusal(problemOf(e, poolId));
+                    slots.forEach(slot -> slot.decision = refusal);
+                }
+            }
+        }
+
+        Reply reply(Slot<C> slot) {
+            try {
+                return switch (slot.decision) {
+                    case null -> new Reply(null, null);
+                    case Decision.Again(var after) -> new Reply(null, after.toMillis());
+                    case Decision.Answer(var response) -> encoded(response.get());
+                };
+            } catch (RuntimeException e) {
+                var problem = problemOf(e, slot.poolId);
+                return refusals.computeIfAbsent(
+                        new Refusal(
+                                slot.poolId,
+                                problem.problem(),
+                                problem.detail(),
+                                problem.members()),
+                        _ ->
+                                encoded(
+                                        ResponseEntity.status(problem.problem().status())
+                                                .body(problem.document(api.path(slot.poolId)))));
+            }
+        }
+    }
+
+    private static Decision refusal(ProblemException problem) {
+        return new Decision.Answer(() -> {
+            throw problem;
+        });
+    }
+
+    /// An idempotent request that is repeated has its stored body as a string.
+    private Reply encoded(ResponseEntity<?> response) {
+        var body =
+                response.getBody() instanceof String stored
+                        ? stored
+                        : json.writeValueAsString(response.getBody());
+        var headers = response.getHeaders().toSingleValueMap();
+        return new Reply(new Response(response.getStatusCode().value(), headers, body), null);
+    }
+
+    private static ProblemException problemOf(RuntimeException failure, UUID poolId) {
+        if (failure instanceof ProblemException refusal) {
+            return refusal;
+        }
+        if (failure instanceof BadJwtException) {
+            return new ProblemException(
+                    CommonProblem.UNAUTHENTICATED, "The access token is invalid or expired");
+        }
+        if (failure instanceof JwtException || AdmissionService.isOutage(failure)) {
+            log.atWarn()
+                    .addKeyValue("pool", poolId)
+                    .addKeyValue("reason", failure.toString())
+                    .log("entry not decided during an outage");
+            return new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment");
+        }
+        log.atError().addKeyValue("pool", poolId).setCause(failure).log("entry failed");
+        return new ProblemException(
+                CommonProblem.INTERNAL_ERROR, "The error was logged; try again later");
+    }
+
+    /// One entry on its way through a [Run]. It has no decision at the end if it cannot be batched.
+    private static final class Slot<C> {
+        final UUID poolId;
+        @Nullable C command;
+        @Nullable Decision decision;
+
+        Slot(UUID poolId) {
+            this.poolId = poolId;
+        }
+    }
+
+    private record Refusal(
+            UUID poolId, Problem problem, String detail, Map<String, Object> members) {}
+
+    /// What the gateway sends.
+    public record Batch(List<BatchedEntry> entries) {}
+
+    /// @param replies one for each entry
+    public record Replies(List<Reply> replies) {}
+
+    /// If both fields are absent, the gateway sends the entry again as a single request.
+    ///
+    /// @param againAfter milliseconds after which the gateway sends the entry in another batch
+    public record Reply(@Nullable Response response, @Nullable Long againAfter) {}
+
+    /// The response for the customer.
+    ///
+    /// @param body as JSON
+    public record Response(int status, Map<String, String> headers, String body) {}
+}

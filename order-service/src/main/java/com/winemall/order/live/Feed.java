@@ -1,0 +1,130 @@
+package com.winemall.order.live;
+
+import com.winemall.contracts.CustomerId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.socket.CloseStatus;
+import org.springframework.web.socket.TextMessage;
+import org.springframework.web.socket.WebSocketSession;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The stream of updates to one gateway, for the customers who have a page open there. Updates are
+/// queued and sent by a thread of their own; an update that is outdated before it was sent is
+/// dropped.
+final class Feed {
+
+    private static final Logger log = LoggerFactory.getLogger(Feed.class);
+
+    /// After this time without updates an empty list is sent, which tells the gateway that the
+    /// connection is alive.
+    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+
+    private static final int BATCH_MAX = 200;
+    private static final int WAITING_MAX = 100_000;
+
+    private final WebSocketSession socket;
+    private final JsonMapper json;
+
+    /// When the newest token of each customer expires.
+    private final Map<CustomerId, Instant> subscribers = new ConcurrentHashMap<>();
+
+    private final SequencedMap<Subject, CustomerUpdate> waiting = new LinkedHashMap<>();
+    private boolean isClosed;
+
+    Feed(WebSocketSession socket, JsonMapper json) {
+        this.socket = socket;
+        this.json = json;
+    }
+
+    void start() {
+        Thread.ofVirtual().name("live-feed").start(this::sendAll);
+    }
+
+    void subscribe(CustomerId customer, Instant until) {
+        subscribers.merge(customer, until, (one, other) -> one.isAfter(other) ? one : other);
+    }
+
+    void unsubscribe(CustomerId customer) {
+        subscribers.remove(customer);
+    }
+
+    boolean has(CustomerId customer, Instant now) {
+        var until = subscribers.get(customer);
+        return until != null && now.isBefore(until);
+    }
+
+    Set<CustomerId> subscribers() {
+        return subscribers.keySet();
+    }
+
+    synchronized void offer(CustomerUpdate update) {
+        if (isClosed) {
+            return;
+        }
+        waiting.merge(
+                new Subject(update.customerId(), update.subject()),
+                update,
+                (earlier, later) -> later.version() > earlier.version() ? later : earlier);
+        if (waiting.size() > WAITING_MAX) {
+            log.warn("gateway does not read its live feed; closing it");
+            close();
+        }
+        notifyAll();
+    }
+
+    /// Returns at once. The gateway connects again, and gets the current state.
+    synchronized void close() {
+        isClosed = true;
+        waiting.clear();
+        notifyAll();
+    }
+
+    private void sendAll() {
+        try (socket) {
+            for (var batch = next(); batch != null; batch = next()) {
+                var updates = batch.stream().map(this::encoded).toList();
+                socket.sendMessage(new TextMessage(json.writeValueAsString(updates)));
+            }
+            socket.close(CloseStatus.GOING_AWAY);
+        } catch (IOException | IllegalStateException e) {
+            log.atInfo().addKeyValue("reason", e.toString()).log("live feed broke");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Returns null once the feed is closed.
+    @SuppressWarnings("WaitNotInLoop") // waking up early only sends a heartbeat early
+    private synchronized @Nullable List<CustomerUpdate> next() throws InterruptedException {
+        if (waiting.isEmpty() && !isClosed) {
+            wait(HEARTBEAT.toMillis());
+        }
+        List<CustomerUpdate> batch = new ArrayList<>();
+        while (!waiting.isEmpty() && batch.size() < BATCH_MAX) {
+            batch.add(waiting.pollFirstEntry().getValue());
+        }
+        return isClosed ? null : batch;
+    }
+
+    private Update encoded(CustomerUpdate update) {
+        var frames = update.frames().stream().map(json::writeValueAsString).toList();
+        return new Update(update.customerId(), update.subject(), update.version(), frames);
+    }
+
+    private record Subject(CustomerId customer, UUID id) {}
+
+    /// @param frames as JSON, which the gateway passes on without reading it
+    private record Update(CustomerId customerId, UUID subject, long version, List<String> frames) {}
+}

@@ -1,0 +1,115 @@
+package com.winemall.order.live;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.core.Order;
+import com.winemall.order.ordering.OrderChangeListener;
+import com.winemall.order.ordering.Orders;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// The feeds of the gateways that are connected to this instance. A change of a customer who has no
+/// open page costs no query.
+///
+/// A customer is subscribed before the orders are read, and versions tell the gateway which state
+/// is newer, so no change is lost in between.
+@Component
+class Feeds implements OrderChangeListener, SmartLifecycle {
+
+    /// Changes in this period are part of what a page is sent when it connects.
+    static final Duration RECENT = Duration.ofMinutes(5);
+
+    private final Set<Feed> open = new CopyOnWriteArraySet<>();
+    private final Clock clock;
+    private final OrderReader reader;
+
+    Feeds(
+            JdbcClient jdbc,
+            Orders orders,
+            LiveSettings settings,
+            MeterRegistry meters,
+            Clock clock) {
+        this.clock = clock;
+        this.reader = new OrderReader(jdbc, orders, settings, meters, clock, this);
+        Gauge.builder(
+                        "winemall.live.subscribers",
+                        () -> open.stream().mapToInt(feed -> feed.subscribers().size()).sum())
+                .description("customers whose changes are sent to a gateway")
+                .register(meters);
+    }
+
+    void add(Feed feed) {
+        open.add(feed);
+        feed.start();
+        if (!isRunning()) {
+            feed.close();
+        }
+    }
+
+    void remove(Feed feed) {
+        open.remove(feed);
+        feed.close();
+    }
+
+    /// Sends the customer's current orders, and then each change.
+    ///
+    /// @param until expiry of the customer's access token
+    void subscribe(Feed feed, CustomerId customer, Instant until) {
+        feed.subscribe(customer, until);
+        reader.requestAll(List.of(customer));
+    }
+
+    void send(CustomerUpdate update) {
+        of(update.customerId()).forEach(feed -> feed.offer(update));
+    }
+
+    private List<Feed> of(CustomerId customer) {
+        var now = clock.instant();
+        return open.stream().filter(feed -> feed.has(customer, now)).toList();
+    }
+
+    @Override
+    public void changed(Order order) {
+        if (!of(order.customerId()).isEmpty()) {
+            send(CustomerUpdate.of(order));
+        }
+    }
+
+    @Override
+    public void changedElsewhere(OrderId id, CustomerId customer, long version) {
+        if (!of(customer).isEmpty()) {
+            reader.request(id);
+        }
+    }
+
+    @Override
+    public void resync() {
+        open.forEach(feed -> reader.requestAll(feed.subscribers()));
+    }
+
+    @Override
+    public void start() {
+        reader.start();
+    }
+
+    /// The gateways connect to another instance before this one stops taking requests.
+    @Override
+    public void stop() {
+        reader.stop();
+        open.forEach(Feed::close);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return reader.isRunning();
+    }
+}
