@@ -225,6 +225,8 @@ services:
     <<: *service
     image: ${WINEMALL_REPOSITORY:-winemall}/gateway:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     ports: ["${WINEMALL_GATEWAY_AT:-127.0.0.1:8080}:8080"]
+    # Enough for the 15,000 open pages that it accepts (docs/operations.md).
+    mem_limit: ${WINEMALL_GATEWAY_MEMORY:-1g}
     environment:
       <<: *settings
       WINEMALL_LIMITS_REDIS: redis://:${WINEMALL_REDIS_PASSWORD:?see README.md}@redis:6379
@@ -241,7 +243,8 @@ services:
       - ${WINEMALL_HTTP_AT:-80}:80
       - ${WINEMALL_HTTPS_AT:-443}:443
     volumes: [https:/data]
-    mem_limit: 48m
+    # An open page costs Caddy about 90 kB, so this is enough for 10,000. Little of it is used without them.
+    mem_limit: ${WINEMALL_HTTPS_MEMORY:-1280m}
     networks: [mall]
 
 configs:

@@ -1,5 +1,6 @@
 # All services in one process, for a small server: docker compose -f small.yaml up --wait. See README.md.
-# The limits of memory add up to less than 2 GB.
+# The limits of memory add up to less than 2 GB, if Caddy has few connections. For a release with
+# thousands of open pages, see docs/operations.md.
 # The network, the volumes and their names are those of compose.yaml, so that either can follow the other.
 name: winemall
 

@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 39332de6da82bc59f637ea2983620bd820aed76cdaa25ea6184d53ff038298ba
+# Rendered by ../render from sources e3d61213b9ec193f60f3b0b5bed94bfa34d1170fe8b04856b9bda9e824776e20
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1161,8 +1161,8 @@ data:
             },
             {
               "refId": "B",
-              "expr": "sum(winemall_live_sessions)",
-              "legendFormat": "at order-service",
+              "expr": "sum(winemall_live_subscribers)",
+              "legendFormat": "customers that order-service feeds",
               "datasource": {
                 "type": "prometheus",
                 "uid": "${datasource}"
@@ -1203,7 +1203,7 @@ data:
           "targets": [
             {
               "refId": "A",
-              "expr": "sum(rate(winemall_limits_skipped_total[$__rate_interval]))",
+              "expr": "sum(rate(winemall_limits_local_total[$__rate_interval]))",
               "legendFormat": "Redis did not respond",
               "datasource": {
                 "type": "prometheus",
@@ -3047,10 +3047,10 @@ spec:
           timeoutSeconds: 3
         resources:
           limits:
-            memory: 768Mi
+            memory: 1Gi
           requests:
             cpu: 500m
-            memory: 512Mi
+            memory: 768Mi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -6163,6 +6163,12 @@ spec:
       serverAddress: http://prometheus-operated.monitoring.svc:9090
       threshold: "400"
     type: prometheus
+  - metadata:
+      ignoreNullValues: "false"
+      query: sum(winemall_live_connections)
+      serverAddress: http://prometheus-operated.monitoring.svc:9090
+      threshold: "7500"
+    type: prometheus
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
@@ -6680,12 +6686,30 @@ spec:
       for: 1m
       labels:
         severity: warning
-    - alert: LimitsSkipped
+    - alert: LimitsWithoutRedis
       annotations:
         runbook_url: docs/runbook.md#redis-is-lost
-        summary: 'The gateway applies no rate limits: Redis does not respond'
-      expr: sum(increase(winemall_limits_skipped_total[1m])) > 0
+        summary: 'Each gateway applies the rate limits by itself: Redis does not respond'
+      expr: sum(increase(winemall_limits_local_total[1m])) > 0
       for: 1m
+      labels:
+        severity: warning
+    - alert: PageLoadsShed
+      annotations:
+        runbook_url: docs/runbook.md#the-gateway-sheds-load
+        summary: The gateway is overloaded, and asks visitors to come back in a few
+          seconds
+      expr: sum(increase(winemall_requests_shed_total{priority="BROWSING"}[1m])) >
+        0
+      for: 2m
+      labels:
+        severity: warning
+    - alert: LiveFeedLost
+      annotations:
+        runbook_url: docs/runbook.md#a-part-is-down
+        summary: A gateway gets no changes of orders, so its open pages are not updated
+      expr: min(winemall_live_feed_connected) == 0
+      for: 2m
       labels:
         severity: warning
   - name: sagas

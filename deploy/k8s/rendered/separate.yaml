@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 39332de6da82bc59f637ea2983620bd820aed76cdaa25ea6184d53ff038298ba
+# Rendered by ../render from sources e3d61213b9ec193f60f3b0b5bed94bfa34d1170fe8b04856b9bda9e824776e20
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -619,10 +619,10 @@ spec:
           timeoutSeconds: 3
         resources:
           limits:
-            memory: 768Mi
+            memory: 1Gi
           requests:
             cpu: 70m
-            memory: 512Mi
+            memory: 768Mi
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 39332de6da82bc59f637ea2983620bd820aed76cdaa25ea6184d53ff038298ba
+# Rendered by ../render from sources e3d61213b9ec193f60f3b0b5bed94bfa34d1170fe8b04856b9bda9e824776e20
 apiVersion: v1
 kind: Namespace
 metadata:

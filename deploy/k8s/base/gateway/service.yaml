@@ -49,9 +49,10 @@ spec:
                 secretKeyRef: {name: valkey, key: password}
             - name: WINEMALL_LIMITS_REDIS
               value: redis://:$(VALKEY_PASSWORD)@valkey:6379
+          # Enough for the 15,000 open pages that one instance accepts (docs/operations.md).
           resources:
-            requests: {cpu: 500m, memory: 512Mi}
-            limits: {memory: 768Mi}
+            requests: {cpu: 500m, memory: 768Mi}
+            limits: {memory: 1Gi}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -122,14 +122,30 @@ spec:
           annotations:
             summary: "{{ $value }} threads of {{ $labels.service }} wait for a database connection"
             runbook_url: docs/runbook.md#database-connections-are-short
-        - alert: LimitsSkipped
-          expr: sum(increase(winemall_limits_skipped_total[1m])) > 0
+        - alert: LimitsWithoutRedis
+          expr: sum(increase(winemall_limits_local_total[1m])) > 0
           for: 1m
           labels:
             severity: warning
           annotations:
-            summary: "The gateway applies no rate limits: Redis does not respond"
+            summary: "Each gateway applies the rate limits by itself: Redis does not respond"
             runbook_url: docs/runbook.md#redis-is-lost
+        - alert: PageLoadsShed
+          expr: sum(increase(winemall_requests_shed_total{priority="BROWSING"}[1m])) > 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The gateway is overloaded, and asks visitors to come back in a few seconds"
+            runbook_url: docs/runbook.md#the-gateway-sheds-load
+        - alert: LiveFeedLost
+          expr: min(winemall_live_feed_connected) == 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: "A gateway gets no changes of orders, so its open pages are not updated"
+            runbook_url: docs/runbook.md#a-part-is-down
     - name: sagas
       rules:
         - alert: SagasStuck

@@ -35,6 +35,13 @@ spec:
         threshold: "400"
         # A missing value is an error, so that the fallback applies.
         ignoreNullValues: "false"
+    # A crowd that waits for a release sends no requests. Each gateway keeps room for the pages of one that dies.
+    - type: prometheus
+      metadata:
+        serverAddress: http://prometheus-operated.monitoring.svc:9090
+        query: sum(winemall_live_connections)
+        threshold: "7500"
+        ignoreNullValues: "false"
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject

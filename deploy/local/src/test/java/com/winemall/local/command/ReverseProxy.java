@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/merchant.md` says. Only the host
-/// and the paths differ, and it listens on the loopback interface.
+/// and the paths differ, it listens on the loopback interface, and HAProxy takes fewer connections.
 final class ReverseProxy implements AutoCloseable {
 
     private static final URI SHOP = URI.create(OpenMall.SHOP_URL);
@@ -35,20 +35,21 @@ final class ReverseProxy implements AutoCloseable {
                 daemon off;
                 master_process off;
                 pid DIRECTORY/nginx.pid;
-                events {}
-                http {
-                    access_log off;
-                    client_body_temp_path DIRECTORY/body;
-                    proxy_temp_path DIRECTORY/proxy;
-                    fastcgi_temp_path DIRECTORY/fastcgi;
-                    uwsgi_temp_path DIRECTORY/uwsgi;
-                    scgi_temp_path DIRECTORY/scgi;
-                    SERVER
-                }
                 """
-                        .replace("DIRECTORY", directory.toString())
-                        .replace("SERVER", documented("nginx", directory))
-                        .replace("listen ", "listen 127.0.0.1:");
+                        + documented("nginx", directory)
+                                .replace("listen ", "listen 127.0.0.1:")
+                                .replace(
+                                        "http {",
+                                        """
+                                        http {
+                                            access_log off;
+                                            client_body_temp_path DIRECTORY/body;
+                                            proxy_temp_path DIRECTORY/proxy;
+                                            fastcgi_temp_path DIRECTORY/fastcgi;
+                                            uwsgi_temp_path DIRECTORY/uwsgi;
+                                            scgi_temp_path DIRECTORY/scgi;
+                                        """);
+        settings = settings.replace("DIRECTORY", directory.toString());
         return start(nginx.with("-e", "stderr", "-c", file(directory, settings)), directory);
     }
 
@@ -72,9 +73,11 @@ final class ReverseProxy implements AutoCloseable {
 
     static ReverseProxy haproxy(Path directory) throws IOException {
         var haproxy = InstalledProgram.named("haproxy");
+        // HAProxy does not start unless it may open two files for each connection.
         var settings =
-                "global\n    maxconn 100\n"
-                        + documented("haproxy", directory).replace("bind :", "bind 127.0.0.1:");
+                documented("haproxy", directory)
+                        .replace("bind :", "bind 127.0.0.1:")
+                        .replace("maxconn 25000", "maxconn 100");
         return start(haproxy.with("-db", "-f", file(directory, settings)), directory);
     }
 
