@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScriptedServer implements AutoCloseable {
 
     private static final int SILENT = 0;
+    private static final int BROKEN_OFF = 1;
 
     private final Map<String, Deque<Answer>> answers = new ConcurrentHashMap<>();
     private final List<Request> requests = new CopyOnWriteArrayList<>();
@@ -59,6 +60,11 @@ public final class ScriptedServer implements AutoCloseable {
         answer(request, SILENT, "");
     }
 
+    /// The answer begins with 200, and the connection is closed before its body is complete.
+    public void breakOff(String request) {
+        answer(request, BROKEN_OFF, "{");
+    }
+
     public List<Request> requests() {
         return List.copyOf(requests);
     }
@@ -77,6 +83,12 @@ public final class ScriptedServer implements AutoCloseable {
         }
         var body = answer.body().getBytes(UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "application/json");
+        if (answer.status() == BROKEN_OFF) {
+            exchange.sendResponseHeaders(200, body.length + 1L);
+            exchange.getResponseBody().write(body);
+            exchange.getResponseBody().flush();
+            throw new IOException("broken off, as the test wants");
+        }
         exchange.sendResponseHeaders(
                 answer.status() == SILENT ? 503 : answer.status(), body.length);
         try (var out = exchange.getResponseBody()) {

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -61,6 +62,9 @@ public final class ProviderClient {
                     !e.contains(ConnectException.class)
                             && !e.contains(HttpConnectTimeoutException.class);
             return withoutAnswer(sent, e.getMostSpecificCause());
+        } catch (RestClientException e) {
+            // The time limit has passed, or the connection was lost, in the middle of the body.
+            return withoutAnswer(true, e.getMostSpecificCause());
         } catch (BulkheadFullException | CallNotPermittedException e) {
             return withoutAnswer(false, e);
         }

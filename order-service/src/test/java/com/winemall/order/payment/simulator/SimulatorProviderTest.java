@@ -173,6 +173,15 @@ class SimulatorProviderTest {
         assertThat(provider.find(CHARGE)).isInstanceOf(Unknown.class);
     }
 
+    /// Spring 7.0 reports an error in the body of an answer with another exception than one before
+    /// its headers.
+    @Test
+    void after_half_an_answer_the_result_is_unknown() {
+        simulator.breakOff(AUTHORIZE);
+
+        assertThat(provider.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
+    }
+
     @Test
     void after_a_timeout_the_result_is_unknown() {
         simulator.keepSilent(AUTHORIZE);
