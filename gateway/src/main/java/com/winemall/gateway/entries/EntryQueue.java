@@ -33,8 +33,8 @@ final class EntryQueue {
 
     private static final int WAITING_MAX = 30_000;
 
-    /// The first entry after a pause waits this long for others. If it is the first of a crowd, its
-    /// service can then tell, and answers the crowd before it starts other work.
+    /// The first entry after a pause waits this long for others. If it is the first of a crowd,
+    /// they share a batch and a commit.
     private static final Duration LINGER = Duration.ofMillis(50);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);

@@ -6,6 +6,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,9 @@ public class EntryBatches {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatches.class);
 
+    /// The sagas of a crowd's winners end within this time after its last batch has arrived.
+    private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
+
     private final JwtDecoder tokens;
     private final JsonMapper json;
     private final Rush rush;
@@ -40,10 +44,8 @@ public class EntryBatches {
 
     /// Returns when all admissions of the batch are committed.
     public <C> Replies answer(Batch batch, EntryApi<C> api) {
-        return rush.answer(batch.entries().size(), () -> answer(batch, new Run<>(api)));
-    }
-
-    private <C> Replies answer(Batch batch, Run<C> run) {
+        rush.observe(batch.entries().size(), WINNERS_SAGAS);
+        var run = new Run<>(api);
         var slots = batch.entries().parallelStream().map(run::check).toList();
         slots.stream()
                 .filter(slot -> slot.command != null)

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +22,6 @@ final class OutboxSender extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
     private static final long POLL_MILLIS = 200;
-    private static final Duration HEAD_START_POLL = Duration.ofMillis(20);
 
     /// Far shorter than the lease, after which the rows would be sent again.
     private static final Duration DELETION_DELAY = Duration.ofMillis(200);
@@ -95,9 +93,6 @@ final class OutboxSender extends Worker {
                 var first = committed.poll(isRunning() ? POLL_MILLIS : 0, TimeUnit.MILLISECONDS);
                 if (first != null) {
                     batch.add(first);
-                    while (isRunning() && rush.hasHeadStart()) {
-                        LockSupport.parkNanos(HEAD_START_POLL.toNanos());
-                    }
                     committed.drainTo(batch, limits.batchMax() - 1);
                     send(batch, sentRows::addAll);
                 }

@@ -12,20 +12,16 @@ class RushTest {
 
     @Test
     void a_few_people_hold_nothing_back() {
-        assertThat(rush.answer(15, rush::hasHeadStart)).isFalse();
+        rush.observe(15, Duration.ofMinutes(1));
+
         assertThat(rush.isOn()).isFalse();
     }
 
     @Test
-    void sagas_wait_while_a_crowd_is_answered_and_mails_wait_longer() {
-        assertThat(rush.answer(16, rush::hasHeadStart)).isTrue();
+    void a_crowd_begins_a_rush_that_ends_by_itself() {
+        rush.observe(16, Duration.ofSeconds(2));
 
-        await().atMost(Duration.ofSeconds(3)).until(() -> !rush.hasHeadStart());
         assertThat(rush.isOn()).isTrue();
-    }
-
-    @Test
-    void a_crowd_that_never_ends_holds_the_sagas_back_for_a_few_seconds_only() {
-        await().atMost(Duration.ofSeconds(10)).until(() -> !rush.answer(16, rush::hasHeadStart));
+        await().atMost(Duration.ofSeconds(10)).until(() -> !rush.isOn());
     }
 }
