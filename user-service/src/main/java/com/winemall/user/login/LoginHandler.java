@@ -62,7 +62,7 @@ class LoginHandler {
                         members.findById(customerId.value()).orElseThrow(LoginHandler::notValid);
                 // A new password may have been stored since the renewal, and a token for this
                 // version of the member would escape its revocation.
-                if (!sessions.isOpen(successor)) {
+                if (sessions.isEndedByNewPassword(successor)) {
                     throw notValid();
                 }
                 // The member has become staff since, and staff log in with their password.

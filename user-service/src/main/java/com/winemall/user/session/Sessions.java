@@ -126,10 +126,10 @@ public class Sessions {
                 Reason.LOGGED_OUT);
     }
 
-    /// Whether the login of this refresh token goes on.
-    public boolean isOpen(Secret token) {
+    /// Whether a new password has ended the login of this refresh token.
+    public boolean isEndedByNewPassword(Secret token) {
         var found = find(token, "");
-        return found != null && found.endedBecause() == null;
+        return found == null || found.endedBecause() == Reason.PASSWORD_CHANGED;
     }
 
     /// Ends all logins of a member whose password changes, and revokes their access tokens.
