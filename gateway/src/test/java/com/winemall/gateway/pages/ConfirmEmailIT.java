@@ -19,11 +19,6 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 @Tag("slow")
 class ConfirmEmailIT {
 
-    private static final String REFUSAL =
-            """
-            {"status":403,"code":"EMAIL_NOT_CONFIRMED"}
-            """;
-
     private final FakeShop shop;
     private final String address;
 
@@ -40,16 +35,7 @@ class ConfirmEmailIT {
     @Test
     void a_member_who_confirms_the_address_on_another_device_can_continue(Page page) {
         StorefrontIT.logIn(page, address);
-        page.route(
-                "**/claims",
-                route -> {
-                    // The second refresh comes after the address was confirmed.
-                    if (shop.refreshes.get() < 2) {
-                        refuse(route);
-                    } else {
-                        route.resume();
-                    }
-                });
+        shop.confirmedAtRefresh.set(2);
         page.route(
                 "**/api/users/me/confirmations",
                 route -> route.fulfill(new Route.FulfillOptions().setStatus(202)));
@@ -100,14 +86,6 @@ class ConfirmEmailIT {
 
         assertThat(page.getByRole(AriaRole.ALERT))
                 .hasText("Too many wrong passwords. Please try again in 30 seconds.");
-    }
-
-    private static void refuse(Route route) {
-        route.fulfill(
-                new Route.FulfillOptions()
-                        .setStatus(403)
-                        .setContentType("application/problem+json")
-                        .setBody(REFUSAL));
     }
 
     private static Locator button(Page page, String name) {

@@ -193,6 +193,9 @@ class DeliveryPagesIT {
         assertThat(button(page, "Order for 250,000 won")).isVisible();
 
         shop.wines.get(FakeShop.ALMAVIVA).put("available", 9);
+        // The gateway shares a wine between pages for a second.
+        var stock = "async (id) => (await (await fetch(`/api/products/${id}`)).json()).available";
+        page.waitForCondition(() -> page.evaluate(stock, FakeShop.ALMAVIVA).equals(9));
         page.navigate(address + "/orders");
         button(page, "Order again").click();
 

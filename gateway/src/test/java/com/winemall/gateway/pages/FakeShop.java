@@ -118,6 +118,9 @@ final class FakeShop {
     final Set<String> subscribed = ConcurrentHashMap.newKeySet();
     final AtomicInteger refreshes = new AtomicInteger();
 
+    /// Claims are refused before this refresh, as if the member confirmed the address only then.
+    final AtomicInteger confirmedAtRefresh = new AtomicInteger();
+
     /// Number of accepted orders whose responses get lost.
     final AtomicInteger answersLost = new AtomicInteger();
 
@@ -174,7 +177,13 @@ final class FakeShop {
         catalogue.open();
         login = Duration.ofMinutes(15);
         paymentWindow = Duration.ofMinutes(5);
-        Stream.of(refreshes, answersLost, releases.waitingRoom, releases.requests, releases.looks)
+        Stream.of(
+                        refreshes,
+                        confirmedAtRefresh,
+                        answersLost,
+                        releases.waitingRoom,
+                        releases.requests,
+                        releases.looks)
                 .forEach(counter -> counter.set(0));
         Stream.of(
                         orders,
@@ -754,6 +763,9 @@ final class FakeShop {
     // Coupons and notices
 
     private Mono<ServerResponse> claim(ServerRequest request) {
+        if (refreshes.get() < confirmedAtRefresh.get()) {
+            return problem(FORBIDDEN, "EMAIL_NOT_CONFIRMED");
+        }
         var claim = Map.<String, Object>of("outcome", "WAITING", "position", 42);
         claims.put(request.pathVariable("id"), claim);
         return ServerResponse.accepted().bodyValue(claim);
