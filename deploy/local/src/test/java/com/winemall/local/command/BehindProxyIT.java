@@ -59,7 +59,7 @@ class BehindProxyIT {
     @Test
     void at_another_address_the_refusal_and_the_log_say_what_to_set(Page page) throws IOException {
         try (var _ = ReverseProxy.nginx(directory)) {
-            page.navigate("https://other.localhost:8443/console");
+            page.navigate("https://other.localhost:8443/login");
 
             var login =
                     page.evaluate("fetch('/api/session', {method: 'POST'}).then(it => it.text())");
