@@ -1,5 +1,6 @@
 package com.winemall.local.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// Creates thousands of members through user-service's own port, which only the local mall offers.
 /// Signing up one by one would hash a password for each.
 public final class Customers {
+
+    /// A user-service that has just started signs this many tokens well within a request's timeout.
+    private static final int PER_REQUEST = 1_000;
 
     private Customers() {}
 
@@ -16,10 +20,15 @@ public final class Customers {
 
     /// Also returns what the members log in with.
     ///
-    /// @param count at most 10,000
     /// @param logins how many of them, from the first, get a refresh token
     public static List<Login> withLogins(int count, int logins, String adminToken) {
-        return request(count, logins, adminToken).list(Login.class);
+        List<Login> made = new ArrayList<>();
+        while (made.size() < count) {
+            int some = Math.min(PER_REQUEST, count - made.size());
+            made.addAll(
+                    request(some, Math.max(0, logins - made.size()), adminToken).list(Login.class));
+        }
+        return made;
     }
 
     private static MallClient.Answer request(int count, int logins, String adminToken) {
