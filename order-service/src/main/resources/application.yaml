@@ -37,6 +37,10 @@ winemall:
       url: https://www.laposte.fr/outils/suivre-vos-envois?code={number}
 
 resilience4j:
+  # Payments that are being started. They leave half of the provider's calls to captures and refunds.
+  bulkhead.instances.payments:
+    max-concurrent-calls: 64
+    max-wait-duration: 5s
   bulkhead.instances.payment-provider:
     max-concurrent-calls: 128
     max-wait-duration: 1s

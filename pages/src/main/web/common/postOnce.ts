@@ -3,10 +3,17 @@ import { Away, call, failureOf, Refused, type Problem } from "./session";
 
 const ATTEMPTS = 4;
 
+/** A customer who has approved a payment waits longer: all winners of a release pay at once. */
+const PAYMENT_ATTEMPTS = 10;
+
 /** Sends a request that must have one effect, even if it is clicked, repeated or reloaded. Until
  * there is an answer, the same request uses the same idempotency key. */
 export const postOnce = <T>(path: string, body: unknown, headers: Record<string, string> = {}) =>
   once(path, body, (key) => post<T>(path, body, key, headers));
+
+/** Like [postOnce], for a payment. */
+export const payOnce = (path: string, body: unknown) =>
+  once(path, body, (key) => post(path, body, key, {}), PAYMENT_ATTEMPTS);
 
 /** Like [postOnce], for an entry to a release or the claim of a coupon. It travels on the page's
  * connection if there is one.
@@ -25,14 +32,19 @@ export const enterOnce = <T>(path: string, body: object, ticket?: string) =>
 const post = <T>(path: string, body: unknown, key: string, headers: Record<string, string>) =>
   call<T>("POST", path, { body, headers: { "Idempotency-Key": key, ...headers } });
 
-async function once<T>(path: string, body: unknown, send: (key: string) => Promise<T>): Promise<T> {
+async function once<T>(
+  path: string,
+  body: unknown,
+  send: (key: string) => Promise<T>,
+  attempts?: number,
+): Promise<T> {
   const name = `once:${path}`;
   const content = JSON.stringify(body);
   const [keptContent, keptKey] = JSON.parse(localStorage.getItem(name) ?? "[]") as string[];
   const key = keptKey && keptContent === content ? keptKey : freshKey();
   localStorage.setItem(name, JSON.stringify([content, key]));
   try {
-    const answer = await repeatWhileAway(() => send(key));
+    const answer = await repeatWhileAway(() => send(key), attempts);
     localStorage.removeItem(name);
     return answer;
   } catch (error) {
@@ -42,13 +54,13 @@ async function once<T>(path: string, body: unknown, send: (key: string) => Promi
 }
 
 /** Repeats a request a few times while it has no answer, and obeys `Retry-After`. */
-export async function repeatWhileAway<T>(send: () => Promise<T>): Promise<T> {
+export async function repeatWhileAway<T>(send: () => Promise<T>, attempts = ATTEMPTS): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await send();
     } catch (error) {
       if (error instanceof Refused && error.problem.code !== "REQUEST_IN_PROGRESS") throw error;
-      if (attempt === ATTEMPTS) throw new Away();
+      if (attempt === attempts) throw new Away();
       const seconds = Math.max(attempt, (error as Away).retryAfter ?? 0);
       await new Promise((resolve) => setTimeout(resolve, 1000 * seconds));
     }

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Order, OrderStatus, Refund, TimelineEntry } from "../../common/api";
 import { isConnected, pushedOrders, useChanges } from "../../common/live";
+import { useQuery } from "../../common/router";
 import { useLoaded } from "../../common/useLoaded";
 
 const SOON = 2000;
@@ -20,8 +21,11 @@ export function useOrder(id: string, isOfRelease = false) {
   const asked = useLoaded<Order>(waitsForPush ? undefined : `/api/orders/${id}`);
   const order = newer(asked.data, pushed);
   const status = order?.status;
+  // While a payment is sent, the timeline is about to change, and the shop may be very busy.
+  const [query] = useQuery();
+  const hasTimeline = isOfRelease ? ENDED.includes(status!) : !query.get("paymentKey");
   const timeline = useLoaded<TimelineEntry[]>(
-    !isOfRelease || ENDED.includes(status!) ? `/api/orders/${id}/timeline` : undefined,
+    hasTimeline ? `/api/orders/${id}/timeline` : undefined,
   );
   const refunds = useLoaded<Refund[]>(
     status && !NEVER_PAID.includes(status) ? `/api/orders/${id}/refunds?all=true` : undefined,

@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { postOnce } from "../../common/postOnce";
+import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
 import { Refused } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -31,7 +31,7 @@ export function usePayment({ order, reload }: OrderProps) {
 /** @returns why not, if the shop says so */
 async function pay(id: string, token: string) {
   try {
-    await postOnce(`/api/orders/${id}/payment`, { method: "CARD", token });
+    await payOnce(`/api/orders/${id}/payment`, { method: "CARD", token });
     return undefined;
   } catch (error) {
     if (error instanceof Refused) return error.problem;

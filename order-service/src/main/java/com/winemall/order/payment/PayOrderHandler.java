@@ -20,6 +20,10 @@ import com.winemall.order.ordering.OrderWatchers;
 import com.winemall.order.ordering.Orders;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import io.github.resilience4j.bulkhead.Bulkhead;
+import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +49,7 @@ public class PayOrderHandler implements CommitOwner {
     private final PaymentSettlement settlement;
     private final OrderSettings settings;
     private final Clock clock;
+    private final Bulkhead turns;
     private final GroupCommit<PayOrder, Optional<Started>> commits;
 
     PayOrderHandler(
@@ -55,6 +60,7 @@ public class PayOrderHandler implements CommitOwner {
             PaymentSettlement settlement,
             OrderSettings settings,
             TransactionOperations transaction,
+            BulkheadRegistry bulkheads,
             Clock clock) {
         this.orders = orders;
         this.batches = batches;
@@ -63,6 +69,7 @@ public class PayOrderHandler implements CommitOwner {
         this.settlement = settlement;
         this.settings = settings;
         this.clock = clock;
+        this.turns = bulkheads.bulkhead("payments");
         this.commits =
                 new GroupCommit<>(
                         "begin-payments",
@@ -73,11 +80,23 @@ public class PayOrderHandler implements CommitOwner {
                         QUEUE_MAX);
     }
 
-    /// Waits a few seconds for the capture.
+    /// Waits a few seconds for its turn, and again for the capture. When a crowd pays at once, the
+    /// payments queue here, where nothing has changed yet. Otherwise each would set its order to
+    /// PAYING, find no free call to the provider, and set it back.
     ///
-    /// @throws GroupCommit.Overloaded if too many payments are waiting; nothing was done
+    /// @throws ProblemException with `SERVICE_UNAVAILABLE` if its turn did not come; nothing was
+    ///   done
     public Outcome handle(PayOrder command) {
-        return commits.commit(command).map(this::pay).orElseGet(() -> refused(command));
+        if (!turns.tryAcquirePermission()) {
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "Many customers are paying. Try again in a moment");
+        }
+        try {
+            return commits.commit(command).map(this::pay).orElseGet(() -> refused(command));
+        } finally {
+            turns.onComplete();
+        }
     }
 
     private Outcome pay(Started started) {

@@ -29,6 +29,8 @@ import com.winemall.order.ordering.OrderWatchers;
 import com.winemall.order.ordering.Orders;
 import com.winemall.order.payment.RememberingProvider.Books;
 import com.winemall.order.payment.reconciliation.Reconciliation;
+import io.github.resilience4j.bulkhead.BulkheadConfig;
+import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -84,6 +86,30 @@ class PaymentIT {
     }
 
     // Successful payments.
+
+    @Test
+    void a_payment_whose_turn_does_not_come_changes_nothing(@Autowired BulkheadRegistry bulkheads) {
+        var order = shop.accepted();
+        var turns = bulkheads.bulkhead("payments");
+        var config = turns.getBulkheadConfig();
+        turns.changeConfig(
+                BulkheadConfig.custom()
+                        .maxConcurrentCalls(0)
+                        .maxWaitDuration(Duration.ofMillis(50))
+                        .build());
+        try {
+            assertThat(customer.pay(order, "tok_ok").expect(503).text("code"))
+                    .isEqualTo("SERVICE_UNAVAILABLE");
+            assertThat(customer.get("/api/orders/" + order).text("status")).isEqualTo("NOTPAYED");
+        } finally {
+            turns.changeConfig(config);
+        }
+
+        shop.pay(order);
+
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
+    }
 
     @Test
     void money_is_captured_only_after_the_stock_is_committed() {

@@ -84,7 +84,11 @@ final class Tab implements AutoCloseable {
                 throw new IllegalStateException(what);
             }
             results.setback(what);
-            idleUntil(now() + response.retryAfter() * 1000L + Math.min(RETRY_MAX, 500L << attempt));
+            long wait =
+                    method.equals("GET")
+                            ? response.retryAfter() * 1000L + Math.min(RETRY_MAX, 500L << attempt)
+                            : 1000L * Math.max(attempt, response.retryAfter());
+            idleUntil(now() + wait);
         }
     }
 

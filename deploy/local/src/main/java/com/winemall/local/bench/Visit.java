@@ -20,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Visit {
 
     private static final int ATTEMPTS = 4;
+    private static final int PAYMENT_ATTEMPTS = 10;
     private static final long ANSWER_TIMEOUT = 20_000;
     private static final long OPENS_WITHIN = 10_000;
     private static final long ORDER_PACE = 10_000;
@@ -218,7 +219,7 @@ final class Visit {
 
         long began = now();
         tab.get(wayBack.getRawPath() + "?" + wayBack.getRawQuery());
-        List.of("/api/closure", path, path + "/timeline").forEach(tab::get);
+        List.of("/api/closure", path).forEach(tab::get);
         tab.connect(List.of("/api/closure"));
         List.of(STORES, "/api/products/" + sale.wine()).forEach(tab::get);
         var token = wayBack.getQuery().split("[=&]", -1)[1];
@@ -227,7 +228,7 @@ final class Visit {
                 path + "/payment",
                 "{\"method\":\"CARD\",\"token\":\"" + token + "\"}",
                 Map.of("Idempotency-Key", order),
-                ATTEMPTS);
+                PAYMENT_ATTEMPTS);
         var status = field(tab.get(path).text(), "status");
         tab.get(path + "/timeline");
         while (status.equals("PAYING") && now() < began + PATIENCE) {
