@@ -3,12 +3,15 @@ import { messages } from "../../messages";
 import type { Order, PaymentSession } from "../../common/api";
 import { money } from "../../common/format";
 import { go } from "../../common/router";
-import { call } from "../../common/session";
+import { Away, call, Refused } from "../../common/session";
 import { shop } from "../../common/shop";
 import { Failure } from "../../common/Failure";
 import { repeatWhileAway } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { fulfilmentIn } from "../useFulfilmentChoice";
+
+/** All winners of a release press this button within seconds. */
+const ATTEMPTS = 6;
 
 type Props = {
   order: Order;
@@ -25,12 +28,9 @@ export function PayButton({ order, total, form }: Props) {
     const fulfilment = fulfilmentIn(form.current);
     return run(async () => {
       const path = `/api/orders/${order.id}`;
-      // All winners of a release press this button within seconds.
-      if (fulfilment)
-        await repeatWhileAway(() => call("PUT", `${path}/fulfilment`, { body: fulfilment }));
-      const body = { termsVersion: shop.terms };
-      const start = () => call<PaymentSession>("POST", `${path}/payment-sessions`, { body });
-      go((await repeatWhileAway(start)).url);
+      const choose = () => call("PUT", `${path}/fulfilment`, { body: fulfilment });
+      if (fulfilment) await repeatWhileAway(choose, ATTEMPTS);
+      go((await repeatWhileAway(() => startSession(path), ATTEMPTS)).url);
     });
   };
   return (
@@ -41,4 +41,15 @@ export function PayButton({ order, total, form }: Props) {
       <Failure of={problem} />
     </>
   );
+}
+
+/** No money moves yet, so the request can be repeated if the provider is too busy. */
+async function startSession(path: string) {
+  try {
+    const body = { termsVersion: shop.terms };
+    return await call<PaymentSession>("POST", `${path}/payment-sessions`, { body });
+  } catch (error) {
+    const isBusy = error instanceof Refused && error.problem.code === "PAYMENT_UNAVAILABLE";
+    throw isBusy ? new Away(error.retryAfter) : error;
+  }
 }

@@ -170,6 +170,23 @@ window.PortOne = {
         page.waitForURL(address + "/coupons");
     }
 
+    @Test
+    void the_way_to_a_busy_provider_is_tried_again(Page page) {
+        StorefrontIT.logIn(page, address);
+        page.route(
+                "**/payment-sessions",
+                route -> refuse(route, 503, "PAYMENT_UNAVAILABLE"),
+                new Page.RouteOptions().setTimes(1));
+        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+
+        var repeated =
+                page.waitForResponse(
+                        it -> it.url().endsWith("/payment-sessions") && it.status() != 503,
+                        () -> page.getByText(Pattern.compile("^Pay [0-9,]+ won$")).click());
+
+        assertThat(repeated.status()).isEqualTo(201);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "402, PAYMENT_DECLINED, you get it back",

@@ -143,9 +143,7 @@ final class PageRequests {
 
         /// Whether a page sends the request again.
         boolean isTemporary() {
-            return status == 0
-                    || status == 429
-                    || (status >= 502 && !text().contains("PAYMENT_UNAVAILABLE"));
+            return status == 0 || status == 429 || status >= 502;
         }
 
         String text() {

@@ -80,7 +80,10 @@ final class Tab implements AutoCloseable {
                             + path.replaceAll("[0-9a-f-]{36}|\\?.*", "…")
                             + " answered "
                             + response.status();
-            if (!response.isTemporary() || attempt == attempts) {
+            // The page leaves it to the customer to repeat a payment that has reached the provider.
+            boolean isShown =
+                    path.endsWith("/payment") && response.text().contains("PAYMENT_UNAVAILABLE");
+            if (!response.isTemporary() || isShown || attempt == attempts) {
                 throw new IllegalStateException(what);
             }
             results.setback(what);

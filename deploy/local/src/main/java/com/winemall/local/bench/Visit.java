@@ -20,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Visit {
 
     private static final int ATTEMPTS = 4;
+    private static final int CHECKOUT_ATTEMPTS = 6;
     private static final int PAYMENT_ATTEMPTS = 10;
     private static final long ANSWER_TIMEOUT = 20_000;
     private static final long OPENS_WITHIN = 10_000;
@@ -205,14 +206,14 @@ final class Visit {
                 path + "/fulfilment",
                 "{\"type\":\"PICKUP\",\"storeId\":\"" + store + "\"}",
                 Map.of(),
-                ATTEMPTS);
+                CHECKOUT_ATTEMPTS);
         var session =
                 tab.call(
                         "POST",
                         path + "/payment-sessions",
                         "{\"termsVersion\":\"template\"}",
                         Map.of(),
-                        ATTEMPTS);
+                        CHECKOUT_ATTEMPTS);
         tab.leavePage();
         waitFor(approving);
         var wayBack = approve(field(session.text(), "url"));
