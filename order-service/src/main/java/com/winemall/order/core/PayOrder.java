@@ -24,6 +24,9 @@ public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken toke
         /// There is no such order, or it belongs to another customer.
         record NotFound() implements Outcome {}
 
+        /// So many customers are paying that this payment's turn did not come. Nothing was done.
+        record Busy() implements Outcome {}
+
         /// We have confirmed no payment. The provider's window may have taken money by itself.
         sealed interface Refusal extends Outcome {
 

@@ -20,8 +20,6 @@ import com.winemall.order.ordering.OrderWatchers;
 import com.winemall.order.ordering.Orders;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
-import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.ProblemException;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Clock;
@@ -83,14 +81,9 @@ public class PayOrderHandler implements CommitOwner {
     /// Waits a few seconds for its turn, and again for the capture. When a crowd pays at once, the
     /// payments queue here, where nothing has changed yet. Otherwise each would set its order to
     /// PAYING, find no free call to the provider, and set it back.
-    ///
-    /// @throws ProblemException with `SERVICE_UNAVAILABLE` if its turn did not come; nothing was
-    ///   done
     public Outcome handle(PayOrder command) {
         if (!turns.tryAcquirePermission()) {
-            throw new ProblemException(
-                    CommonProblem.SERVICE_UNAVAILABLE,
-                    "Many customers are paying. Try again in a moment");
+            return new Outcome.Busy();
         }
         try {
             return commits.commit(command).map(this::pay).orElseGet(() -> refused(command));

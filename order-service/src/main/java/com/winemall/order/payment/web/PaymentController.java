@@ -17,6 +17,7 @@ import com.winemall.order.ordering.web.OrderProblem;
 import com.winemall.order.ordering.web.OrderView;
 import com.winemall.order.payment.PayOrderHandler;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
@@ -114,6 +115,10 @@ class PaymentController {
                             "Open the url, then pay again with the same token",
                             Map.of("orderStatus", order.status(), "url", url));
             case Outcome.Refusal refusal -> throw problem(refusal);
+            case Outcome.Busy _ ->
+                    throw new ProblemException(
+                            CommonProblem.SERVICE_UNAVAILABLE,
+                            "Many customers are paying. Try again in a moment");
             case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
         };
     }

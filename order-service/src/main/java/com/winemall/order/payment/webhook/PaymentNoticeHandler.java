@@ -92,9 +92,13 @@ class PaymentNoticeHandler {
                 .addKeyValue("orderId", order.id())
                 .addKeyValue("outcome", outcome.getClass().getSimpleName())
                 .log("approved payment confirmed after the provider's report");
-        // The window may have charged by itself. The next report finds the order paid, or ended.
-        return !(outcome instanceof PayOrder.Outcome.Refusal refusal)
-                || refusal.order().status() == OrderStatus.PAYING;
+        return switch (outcome) {
+            case PayOrder.Outcome.Busy _ -> false;
+            // The window may have charged by itself. The next report finds the order paid, or
+            // ended.
+            case PayOrder.Outcome.Refusal refusal -> refusal.order().status() == OrderStatus.PAYING;
+            default -> true;
+        };
     }
 
     /// Looks for disputes, and for money that arrived after the order had ended.
