@@ -59,6 +59,19 @@ class InstancesIT {
     }
 
     @Test
+    void calls_to_another_service_do_not_take_an_instance_s_turn() {
+        var answers =
+                IntStream.range(0, 10)
+                        .mapToObj(_ -> {
+                            Client.of(port).getAsCustomer("/api/users/me");
+                            return get();
+                        })
+                        .toList();
+
+        assertThat(answers).extracting(Response::service).haveExactly(5, named(SECOND));
+    }
+
+    @Test
     void an_instance_that_is_down_is_skipped_for_every_method() {
         SECOND.stop();
 

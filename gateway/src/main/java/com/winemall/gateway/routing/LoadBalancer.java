@@ -6,6 +6,8 @@ import io.github.resilience4j.reactor.circuitbreaker.operator.CircuitBreakerOper
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
@@ -18,7 +20,10 @@ public class LoadBalancer {
 
     private final ServiceInstances instances;
     private final CircuitBreakerRegistry breakers;
-    private final AtomicInteger calls = new AtomicInteger();
+
+    /// Counted for each upstream, or calls that alternate between two services would always reach
+    /// the same instance of each.
+    private final Map<Upstream, AtomicInteger> calls = new ConcurrentHashMap<>();
 
     LoadBalancer(ServiceInstances instances, CircuitBreakerRegistry breakers) {
         this.instances = instances;
@@ -31,7 +36,8 @@ public class LoadBalancer {
     /// @param call is given the address of an instance
     public <T> Mono<T> call(Upstream upstream, Function<URI, Mono<T>> call) {
         var addresses = instances.of(upstream.service());
-        int first = Math.floorMod(calls.getAndIncrement(), addresses.size());
+        int turn = calls.computeIfAbsent(upstream, _ -> new AtomicInteger()).getAndIncrement();
+        int first = Math.floorMod(turn, addresses.size());
         return call(upstream, addresses, first, addresses.size(), call);
     }
 
