@@ -64,6 +64,13 @@ final class Programs {
                     ? List.of("-XX:+UseTransparentHugePages")
                     : List.of();
 
+    /// Virtual threads get as many carrier threads as there are processors. If few processors are
+    /// shared with the gateway's event loops, the compilers and other programs, the services then
+    /// get a small share, and their requests hold database connections while they wait to be run.
+    private static final String MORE_CARRIERS =
+            "-Djdk.virtualThreadScheduler.parallelism="
+                    + Math.max(6, Runtime.getRuntime().availableProcessors());
+
     /// For JVMs that do little: optimising their code would cost more CPU and memory than it saves.
     private static final String COMPILE_ONCE = "-XX:TieredStopAtLevel=1";
 
@@ -175,6 +182,7 @@ final class Programs {
         options.addAll(0, OPTIMISE_LESS);
         options.addAll(0, INLINE_LESS);
         options.addAll(0, HUGE_PAGES);
+        options.addFirst(MORE_CARRIERS);
         options.addAll(
                 0,
                 List.of(
@@ -193,7 +201,7 @@ final class Programs {
     }
 
     private List<String> simulatorsOptions() {
-        return options(heap(12, 32, 128), app(SIMULATORS).classPath(), COMPILE_ONCE);
+        return options(heap(12, 32, 128), app(SIMULATORS).classPath(), COMPILE_ONCE, MORE_CARRIERS);
     }
 
     List<String> allInOneSettings() {
