@@ -183,11 +183,12 @@ public final class UpCommand implements Runnable {
     private static void addSampleWines(Context context, PrintWriter out) {
         var mall = context.mall();
         var wines = SampleWine.all();
-        var there = mall.get("/api/products?size=1", null).expect(200).body();
+        // With the adult check for access, visitors may not read the catalogue.
+        var token = context.adminToken();
+        var there = mall.get("/api/products?size=1", token).expect(200).body();
         if (there.at("/page/totalElements").asLong() >= wines.size()) {
             return;
         }
-        var token = context.adminToken();
         try (var threads = Executors.newFixedThreadPool(WINES_AT_ONCE)) {
             var stored =
                     wines.stream()

@@ -46,10 +46,16 @@ final class StartCache {
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=0");
         }
-        if (Files.notExists(directory)) {
-            MallHome.deleteRecursively(home.startCaches().resolve(program));
+        replaceOlderCaches(home.startCaches().resolve(program), directory);
+        return List.of("-XX:DumpLoadedClassList=" + directory.resolve("%p" + LIST));
+    }
+
+    /// Synchronized, because two processes of one program may be started at the same time.
+    private static synchronized void replaceOlderCaches(Path all, Path current) {
+        if (Files.notExists(current)) {
+            MallHome.deleteRecursively(all);
+            MallHome.made(current);
         }
-        return List.of("-XX:DumpLoadedClassList=" + MallHome.made(directory).resolve("%p" + LIST));
     }
 
     /// Starts a JVM with the lowest priority that makes the cache and ends, if classes are listed
