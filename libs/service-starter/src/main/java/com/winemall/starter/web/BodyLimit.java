@@ -10,7 +10,8 @@ import org.springframework.core.annotation.Order;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingRequestWrapper;
 
-/// Refuses request bodies that are too large, with or without a `Content-Length`.
+/// Refuses request bodies that are too large, with or without a `Content-Length`, and those whose
+/// type is a wildcard. Spring MVC would answer the latter with status 500.
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)
 final class BodyLimit extends OncePerRequestFilter {
 
@@ -30,9 +31,20 @@ final class BodyLimit extends OncePerRequestFilter {
         long length = request.getContentLengthLong();
         if (length > BYTES_MAX) {
             answers.write(request, response, CommonProblem.PAYLOAD_TOO_LARGE, DETAIL);
+        } else if (hasWildcardType(request)) {
+            answers.write(
+                    request,
+                    response,
+                    CommonProblem.UNSUPPORTED_MEDIA_TYPE,
+                    "The Content-Type must name one type");
         } else {
             chain.doFilter(length < 0 ? limited(request) : request, response);
         }
+    }
+
+    private static boolean hasWildcardType(HttpServletRequest request) {
+        var type = request.getContentType();
+        return type != null && type.split(";", 2)[0].contains("*");
     }
 
     /// Refuses the body while it is read.

@@ -175,7 +175,13 @@ class ProblemsIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"text/plain", "application/xml", "application/x-www-form-urlencoded", "?"})
+            strings = {
+                "text/plain",
+                "application/xml",
+                "application/x-www-form-urlencoded",
+                "?",
+                "application/*"
+            })
     void a_body_of_another_content_type(String type) {
         var answer =
                 customer.with("Content-Type", type)
