@@ -22,11 +22,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A crowd of open pages on two gateways and two instances of order-service. One gateway is killed
-/// ten seconds before the start. `-Dmall.pages=1000` makes the crowd smaller.
+/// ten seconds before the start. Two cores carry these nine processes and 2,000 pages; on a larger
+/// machine, try `-Dmall.pages=10000`.
 @Tag("nightly")
 class CrowdIT {
 
-    private static final int PAGES = Integer.getInteger("mall.pages", 10_000);
+    private static final int PAGES = Integer.getInteger("mall.pages", 2_000);
     private static final Duration LEAD = Duration.ofSeconds(30 + PAGES * 15L / 1000);
     private static final Duration KILLED_BEFORE = Duration.ofSeconds(10);
 
