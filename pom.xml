@@ -52,6 +52,8 @@
     <!-- Not every repository has the release of each AWS SDK version. -->
     <aws-sns.version>2.47.4</aws-sns.version>
     <springdoc.version>3.1.1</springdoc.version>
+    <!-- The version that springdoc brings. -->
+    <swagger-annotations.version>2.2.55</swagger-annotations.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <bucket4j.version>8.21.0</bucket4j.version>
@@ -62,6 +64,7 @@
     <picocli.version>4.7.7</picocli.version>
     <stripe.version>33.3.0</stripe.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <altcha.version>1.3.0</altcha.version>
     <zxing.version>3.5.4</zxing.version>
 
     <!-- the pages -->
@@ -259,6 +262,11 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>sns-message-manager</artifactId>
         <version>${aws-sns.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.altcha</groupId>
+        <artifactId>altcha</artifactId>
+        <version>${altcha.version}</version>
       </dependency>
       <dependency>
         <groupId>org.springdoc</groupId>

@@ -1,37 +1,30 @@
 import module java.base;
 
-/// Checks the log of an event's admissions line by line, that those who came first were admitted
-/// first, and, if there is one, that a receipt is signed by the shop and agrees with the log.
+/// Checks the log of an event's admissions line by line: that those who came first were admitted
+/// first, and that the lottery followed its secret. If there is a receipt, also checks that the
+/// shop has signed it, and that the log agrees with each of its claims.
 ///
-///     java VerifyAdmissions.java <event> <admissions> [<receipt> <receipt keys>]
+///     java VerifyAdmissions.java <event> <admissions> [<receipt> <receipt keys>] [<lottery hash>]
 ///
-/// The log and the keys are files, as they were downloaded.
+/// The log and the keys are files, as they were downloaded. The hash is the one that the event
+/// showed before its start.
 void main(String[] arguments) throws Exception {
     var event = arguments[0];
     var lines = Files.readAllLines(Path.of(arguments[1]));
-    var previous = sha256(event);
-    long number = 0;
-    var arrived = Instant.MIN;
-    var person = "";
-    for (int i = 0; i < lines.size(); i++) {
-        var line = lines.get(i);
-        require(previous.equals(field(line, "previous")), "line " + (i + 1) + " does not follow");
-        previous = sha256(line);
-        if (i < lines.size() - 1) {
-            var next = Instant.parse(field(line, "arrivedAt"));
-            require(number < number(line), "line " + (i + 1) + " has no higher number");
-            require(!next.isBefore(arrived), "line " + (i + 1) + " came before the one above it");
-            require(
-                    next.isAfter(arrived) || person.compareTo(field(line, "person")) < 0,
-                    "line " + (i + 1) + " came with the one above it, and has a lower hash");
-            person = field(line, "person");
-            number = number(line);
-            arrived = next;
-        }
-    }
-    require(field(lines.getLast(), "admitted").equals("" + (lines.size() - 1)), "lines are missing");
-    if (arguments.length == 2) {
-        IO.println((lines.size() - 1) + " admitted");
+    checkHashes(event, lines);
+    var admissions = lines.subList(0, lines.size() - 1);
+    var end = lines.getLast();
+    require(field(end, "admitted").equals("" + admissions.size()), "lines are missing");
+
+    var secret = field(end, "lotterySecret");
+    var lotteryHash = secret.isEmpty() ? "" : sha256(secret);
+    require(lotteryHash.equals(field(end, "lotteryHash")), "the lottery's secret has another hash");
+    require(
+            arguments.length % 2 == 0 || lotteryHash.equals(arguments[arguments.length - 1]),
+            "the lottery has another secret than was announced");
+    checkOrder(admissions, secret);
+    if (arguments.length < 4) {
+        IO.println(admissions.size() + " admitted");
         return;
     }
 
@@ -39,19 +32,54 @@ void main(String[] arguments) throws Exception {
     require(isSigned(receipt, Files.readString(Path.of(arguments[3]))), "the receipt is not signed");
     var claims = new String(decode(receipt[1]));
     require(event.equals(field(claims, "pool")), "the receipt is of another event");
+    require(lotteryHash.equals(field(claims, "lotteryHash")), "the receipt has another lottery");
+    checkClaims(event, claims, admissions);
+    IO.println(admissions.size() + " admitted; the receipt is number " + field(claims, "number"));
+}
+
+void checkHashes(String event, List<String> lines) throws Exception {
+    var previous = sha256(event);
+    for (int i = 0; i < lines.size(); i++) {
+        require(previous.equals(field(lines.get(i), "previous")), "line " + (i + 1) + " does not follow");
+        previous = sha256(lines.get(i));
+    }
+}
+
+/// @param secret empty for an event from before there were secrets
+void checkOrder(List<String> admissions, String secret) throws Exception {
+    long number = 0;
+    var arrived = Instant.MIN;
+    var lot = "";
+    for (int i = 0; i < admissions.size(); i++) {
+        var line = admissions.get(i);
+        var nextArrived = Instant.parse(field(line, "arrivedAt"));
+        var person = field(line, "person");
+        var nextLot = secret.isEmpty() ? person : sha256(secret + ":" + person);
+        require(number < number(line), "line " + (i + 1) + " has no higher number");
+        require(!nextArrived.isBefore(arrived), "line " + (i + 1) + " came before the one above it");
+        require(
+                nextArrived.isAfter(arrived) || lot.compareTo(nextLot) < 0,
+                "line " + (i + 1) + " came with the one above it, and has a lower lot");
+        number = number(line);
+        arrived = nextArrived;
+        lot = nextLot;
+    }
+}
+
+void checkClaims(String event, String claims, List<String> admissions) throws Exception {
     var mine = field(claims, "number");
     var line =
-            lines.stream()
+            admissions.stream()
                     .filter(it -> mine.equals(field(it, "number")))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException("no admission has the number " + mine));
     require(
             sha256(event + ":" + field(claims, "sub")).equals(field(line, "person")),
             "another admission has the number " + mine);
-    require(
-            field(claims, "arrivedAt").equals(field(line, "arrivedAt")),
-            "the receipt has another time");
-    IO.println((lines.size() - 1) + " admitted; the receipt is number " + mine);
+    require(field(claims, "units").equals(field(line, "units")), "the receipt has other units");
+    for (var time : List.of("arrivedAt", "admittedAt")) {
+        require(field(claims, time).equals(field(line, time)), "the receipt has another time");
+    }
 }
 
 /// ES256: ECDSA on P-256 over `header.claims`.

@@ -271,6 +271,21 @@ channels:
       kafka:
         bindingVersion: "0.5.0"
         topic: user.events
+  user.links:
+    address: user.links
+    summary: Requests for mails with a secret link.
+    description: "Key: customerId. From user-service to notification-service."
+    messages:
+      EmailConfirmationRequested:
+        $ref: "#/components/messages/EmailConfirmationRequested"
+      PasswordResetRequested:
+        $ref: "#/components/messages/PasswordResetRequested"
+      StaffInvited:
+        $ref: "#/components/messages/StaffInvited"
+    bindings:
+      kafka:
+        bindingVersion: "0.5.0"
+        topic: user.links
   dead-letters:
     address: "{topic}.{consumer}.dlt"
     summary: "Records that a consumer could not handle, until an operator redrives or discards them."
@@ -534,7 +549,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/user.events"
-    summary: Sends the events.
+    summary: Sends the events. Only earlier versions send requests for links here.
     tags:
       - name: user-service
   notification-service.receive.user.events:
@@ -566,6 +581,20 @@ operations:
       - name: coupon-service
     messages:
       - $ref: "#/channels/user.events/messages/CustomerLeft"
+  user-service.send.user.links:
+    action: send
+    channel:
+      $ref: "#/channels/user.links"
+    summary: Sends the requests.
+    tags:
+      - name: user-service
+  notification-service.receive.user.links:
+    action: receive
+    channel:
+      $ref: "#/channels/user.links"
+    summary: Sends the mails.
+    tags:
+      - name: notification-service
 components:
   messages:
     OrderPlaced:
@@ -2464,8 +2493,8 @@ components:
             type: integer
             format: int32
           unitsOfHeir:
-            allOf:
-              - $ref: "#/components/schemas/Integer"
+            type: integer
+            format: int32
             description: "all that the heir has now, if the command named one"
       bindings:
         kafka:

@@ -2,6 +2,9 @@
 openapi: 3.1.0
 info:
   description: "Roles, limits and problem codes: docs/http-api.md"
+  license:
+    identifier: Apache-2.0
+    name: Apache-2.0
   title: WineMall
   version: "1"
 servers:
@@ -23,6 +26,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the public keys of access tokens
       tags:
       - Key
   /api/addresses:
@@ -39,6 +44,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the addresses of the customer's earlier orders
       tags:
       - Address
   /api/addresses/rules:
@@ -53,6 +59,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the countries that the shop sends to
       tags:
       - Address
   /api/addresses/searches:
@@ -73,6 +80,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Search for a postal address
       tags:
       - Address
   /api/addresses/{id}:
@@ -90,6 +98,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Stop listing an earlier address
       tags:
       - Address
   /api/allocations:
@@ -129,6 +138,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List all allocations
       tags:
       - Allocation
   /api/allocations/me:
@@ -145,6 +155,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the customer's shares of allocations
       tags:
       - Allocation
   /api/allocations/{id}:
@@ -166,6 +177,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get an allocation
       tags:
       - Allocation
   /api/allocations/{id}/leftover:
@@ -193,6 +205,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Choose where the rest of an allocation goes
       tags:
       - Allocation
   /api/audit:
@@ -209,6 +222,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Run the audit of the whole shop
       tags:
       - ShopAudit
   /api/audit/latest:
@@ -223,6 +237,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the result of the last audit
       tags:
       - ShopAudit
   /api/auth/login:
@@ -243,6 +258,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: "Log in with a password, and get tokens"
       tags:
       - Auth
   /api/auth/logout:
@@ -259,6 +276,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: End the login of a refresh token
       tags:
       - Auth
   /api/auth/password-resets:
@@ -275,6 +294,8 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Ask for a link that resets a password
       tags:
       - ResetPassword
     put:
@@ -290,6 +311,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Set a new password with the token of such a link
       tags:
       - ResetPassword
   /api/auth/refresh:
@@ -310,6 +333,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Exchange a refresh token for new tokens
       tags:
       - Auth
   /api/carriers:
@@ -326,6 +351,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the carriers whose parcels can be tracked
       tags:
       - Fulfilment
   /api/closure:
@@ -336,6 +362,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: End the shop's holidays
       tags:
       - Closure
     get:
@@ -349,6 +376,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the present or next holidays
       tags:
       - Closure
     put:
@@ -368,6 +397,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Close the shop for holidays
       tags:
       - Closure
   /api/coupon-campaigns:
@@ -407,6 +437,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: List the coupon campaigns
       tags:
       - Campaign
     post:
@@ -434,6 +466,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Create a coupon campaign
       tags:
       - Campaign
   /api/coupon-campaigns/receipt-keys:
@@ -449,6 +482,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the public keys of the receipts of claims
       tags:
       - CampaignReport
   /api/coupon-campaigns/{campaignId}:
@@ -470,6 +505,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get a coupon campaign
       tags:
       - Campaign
   /api/coupon-campaigns/{campaignId}/admissions:
@@ -492,6 +529,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Download the admission log of a campaign
       tags:
       - CampaignReport
   /api/coupon-campaigns/{campaignId}/audit:
@@ -513,6 +551,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Compare a campaign in Redis and in the database
       tags:
       - CampaignReport
   /api/coupon-campaigns/{campaignId}/claims:
@@ -553,6 +592,7 @@ paths:
           description: WAITING
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Claim a coupon, or a place in the queue for one"
       tags:
       - Claim
   /api/coupon-campaigns/{campaignId}/claims/me:
@@ -570,6 +610,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Leave the queue of a campaign
       tags:
       - Claim
     get:
@@ -590,6 +631,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the customer's claim
       tags:
       - Claim
   /api/coupon-campaigns/{campaignId}/claims/me/receipt:
@@ -611,6 +653,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the signed receipt of the customer's claim
       tags:
       - Claim
   /api/coupon-campaigns/{campaignId}/close:
@@ -638,6 +681,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: End a coupon campaign
       tags:
       - Campaign
   /api/coupon-campaigns/{campaignId}/issues:
@@ -672,6 +716,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Add coupons to a campaign
       tags:
       - Campaign
   /api/coupon-campaigns/{campaignId}/resume:
@@ -693,6 +738,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Resume a campaign that has paused
       tags:
       - Campaign
   /api/coupon-campaigns/{campaignId}/statistics:
@@ -714,6 +760,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the statistics of a campaign
       tags:
       - CampaignReport
   /api/coupons:
@@ -753,6 +801,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the customer's coupons
       tags:
       - OwnCoupon
   /api/coupons/{code}:
@@ -769,6 +818,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Give a coupon back
       tags:
       - GiveBack
   /api/customers:
@@ -793,6 +843,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Search for customers by the details of a delivery
       tags:
       - Customer
   /api/customers/{id}/claims:
@@ -816,6 +867,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List a customer's coupons and places in their queues
       tags:
       - CustomerClaims
   /api/customers/{id}/events:
@@ -839,6 +891,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the sale events that a customer took part in
       tags:
       - Customer
   /api/customers/{id}/orders:
@@ -884,6 +937,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List a customer's orders
       tags:
       - CustomerOrder
     post:
@@ -917,6 +971,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Place an order for a customer who calls
       tags:
       - CustomerOrder
   /api/dead-letters:
@@ -972,6 +1027,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Search the dead letters of all services
       tags:
       - DeadLetters
   /api/dead-letters/{id}/discard:
@@ -997,6 +1053,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Discard a dead letter
       tags:
       - DeadLetters
   /api/dead-letters/{id}/redrive:
@@ -1017,6 +1074,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Handle a dead letter again
       tags:
       - DeadLetters
   /api/events:
@@ -1056,6 +1114,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: List the releases
       tags:
       - Event
     post:
@@ -1083,6 +1143,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Plan a release or an allocation
       tags:
       - Event
   /api/events/receipt-keys:
@@ -1098,6 +1159,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the public keys of the receipts of entries
       tags:
       - EventReport
   /api/events/{id}:
@@ -1115,6 +1178,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Delete a sale event that no customer took part in
       tags:
       - Event
     get:
@@ -1135,6 +1199,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get a sale event
       tags:
       - Event
     patch:
@@ -1161,6 +1227,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Change a sale event
       tags:
       - Event
   /api/events/{id}/admissions:
@@ -1183,6 +1250,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Download the admission log of a release
       tags:
       - EventReport
   /api/events/{id}/allocations:
@@ -1203,13 +1272,10 @@ paths:
                 type: array
                 items:
                   $ref: "#/components/schemas/ListedShare"
-            text/csv:
-              schema:
-                type: string
-                format: binary
-          description: OK
+          description: The answer is a file instead if `Accept` is text/csv.
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the list of an allocation
       tags:
       - List
     put:
@@ -1244,6 +1310,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Replace the list of an allocation
       tags:
       - List
   /api/events/{id}/allocations/grants:
@@ -1278,6 +1345,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Give a customer bottles of an allocation
       tags:
       - List
   /api/events/{id}/allocations/log:
@@ -1323,6 +1391,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List what has happened in an allocation
       tags:
       - List
   /api/events/{id}/allocations/preview:
@@ -1351,6 +1420,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Check a list for an allocation without saving it
       tags:
       - List
   /api/events/{id}/allocations/suggestion:
@@ -1390,6 +1460,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Suggest a list from what customers have bought
       tags:
       - List
   /api/events/{id}/audit:
@@ -1411,6 +1482,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Compare a release in Redis and in the database
       tags:
       - EventReport
   /api/events/{id}/cancellation:
@@ -1432,6 +1504,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the progress of calling a release off
       tags:
       - CallOff
     post:
@@ -1458,6 +1531,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Call a release off, and refund its orders"
       tags:
       - CallOff
   /api/events/{id}/close:
@@ -1479,6 +1553,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Close a sale event
       tags:
       - Event
   /api/events/{id}/entries:
@@ -1537,6 +1612,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List what the customers of a release were told
       tags:
       - EventReport
     post:
@@ -1577,9 +1653,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/EntryView"
-          description: WAITING or QUEUED
+          description: "WAITING, QUEUED or IN_LOTTERY"
         default:
           $ref: "#/components/responses/Problem"
+      summary: Enter a sale event
       tags:
       - Entry
   /api/events/{id}/entries/me:
@@ -1597,6 +1674,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Leave the queue, the waiting room or the lottery of a sale event"
       tags:
       - Entry
     get:
@@ -1617,6 +1695,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the customer's entry in a sale event
       tags:
       - Entry
   /api/events/{id}/holders:
@@ -1662,6 +1741,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the customers whose bottles are set aside and not paid for
       tags:
       - EventReport
   /api/events/{id}/open:
@@ -1683,6 +1763,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Open a sale event now
       tags:
       - Event
   /api/events/{id}/pause:
@@ -1704,6 +1785,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Pause a release
       tags:
       - Event
   /api/events/{id}/resume:
@@ -1725,8 +1807,33 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Resume a release
       tags:
       - Event
+  /api/events/{id}/reviews:
+    get:
+      operationId: reviewGroups
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/ReviewGroup"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the groups of related orders of a release
+      tags:
+      - Review
   /api/events/{id}/statistics:
     get:
       operationId: eventReportStatistics
@@ -1746,6 +1853,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the statistics of a release
       tags:
       - EventReport
   /api/events/{id}/wishes:
@@ -1791,6 +1900,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the wishes for more bottles of a sale event
       tags:
       - Wish
   /api/events/{id}/wishes/me:
@@ -1808,6 +1918,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Withdraw the customer's wish
       tags:
       - Wish
     get:
@@ -1828,6 +1939,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the customer's wish
       tags:
       - Wish
     put:
@@ -1854,6 +1966,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Wish for more bottles
       tags:
       - Wish
   /api/events/{id}/wishes/{wishId}/grant:
@@ -1887,6 +2000,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Grant a wish
       tags:
       - Wish
   /api/factory/deliveries:
@@ -1907,6 +2021,8 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Receive the factory's signed report of a delivery
       tags:
       - Delivery
   /api/fulfilment:
@@ -1921,6 +2037,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the ways in which orders reach customers
       tags:
       - Fulfilment
   /api/login-providers:
@@ -1937,6 +2055,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: List the login providers
       tags:
       - Provider
   /api/notifications:
@@ -2002,6 +2122,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Search the mails
       tags:
       - Notification
   /api/notifications/mine:
@@ -2041,6 +2162,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the customer's mails
       tags:
       - Notification
   /api/notifications/new-order-recipients:
@@ -2055,6 +2177,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the addresses that are told of each paid order
       tags:
       - NewOrderRecipient
     put:
@@ -2074,6 +2197,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Set the addresses that are told of each paid order
       tags:
       - NewOrderRecipient
   /api/notifications/suppressions:
@@ -2123,6 +2247,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the addresses that get no mails
       tags:
       - Suppression
   /api/notifications/suppressions/{id}/lift:
@@ -2150,6 +2275,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Send mails to a suppressed address again
       tags:
       - Suppression
   /api/notifications/{id}/resend:
@@ -2171,6 +2297,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Send a mail again
       tags:
       - Notification
   /api/notifications/{id}/text:
@@ -2192,6 +2319,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the text of a mail
       tags:
       - Notification
   /api/orders:
@@ -2286,17 +2414,11 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PageOfOrderView"
-            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
-              schema:
-                type: string
-                format: binary
-            text/csv:
-              schema:
-                type: string
-                format: binary
-          description: OK
+          description: The answer is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet
+            or text/csv.
         default:
           $ref: "#/components/responses/Problem"
+      summary: "List the customer's orders, or search all orders"
       tags:
       - Order
     post:
@@ -2329,6 +2451,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Place an order
       tags:
       - Order
   /api/orders/{id}:
@@ -2350,6 +2473,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get an order
       tags:
       - Order
   /api/orders/{id}/address:
@@ -2377,6 +2501,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Change the address of an order
       tags:
       - Fulfilment
   /api/orders/{id}/cancellation:
@@ -2410,8 +2535,27 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Cancel an order, or some of its bottles"
       tags:
       - Cancellation
+  /api/orders/{id}/clearance:
+    post:
+      operationId: reviewClear
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Let an order go that is held for review
+      tags:
+      - Review
   /api/orders/{id}/collection:
     post:
       operationId: fulfilmentCollect
@@ -2437,6 +2581,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Hand an order over in a store
       tags:
       - Fulfilment
   /api/orders/{id}/delivery:
@@ -2458,6 +2603,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Record that an order has arrived
       tags:
       - Fulfilment
   /api/orders/{id}/fulfilment:
@@ -2485,6 +2631,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Choose pick-up or delivery for an unpaid order
       tags:
       - Fulfilment
   /api/orders/{id}/packing:
@@ -2506,6 +2653,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Mark an order as not packed
       tags:
       - Fulfilment
     post:
@@ -2526,6 +2674,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Mark an order as packed
       tags:
       - Fulfilment
   /api/orders/{id}/payment:
@@ -2559,6 +2708,7 @@ paths:
           description: Still PAYING
         default:
           $ref: "#/components/responses/Problem"
+      summary: Pay an order
       tags:
       - Payment
   /api/orders/{id}/payment-extensions:
@@ -2580,6 +2730,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Ask for more time to pay
       tags:
       - PaymentExtension
   /api/orders/{id}/payment-sessions:
@@ -2606,6 +2757,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Begin a payment at the provider's page
       tags:
       - Payment
   /api/orders/{id}/readiness:
@@ -2632,6 +2784,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Mark an order as ready for pick-up
       tags:
       - Fulfilment
   /api/orders/{id}/refunds:
@@ -2661,6 +2814,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the refunds of an order
       tags:
       - Refund
     post:
@@ -2694,6 +2848,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Refund bottles or an amount
       tags:
       - Refund
   /api/orders/{id}/shipment:
@@ -2715,6 +2870,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Withdraw a shipment that did not leave
       tags:
       - Fulfilment
     post:
@@ -2741,33 +2897,13 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Record or correct the shipment of an order
       tags:
       - Fulfilment
   /api/orders/{id}/timeline:
     get:
       operationId: timelineTimeline
       parameters:
-      - in: query
-        name: tokenValue
-        required: false
-        schema:
-          type: string
-      - in: query
-        name: issuedAt
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: date-time
-      - in: query
-        name: expiresAt
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: date-time
       - in: path
         name: id
         required: true
@@ -2785,6 +2921,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the timeline of an order
       tags:
       - Timeline
   /api/orders/{id}/withdrawals:
@@ -2806,6 +2943,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the returns of an order
       tags:
       - Withdrawal
     post:
@@ -2832,6 +2970,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Announce that bottles are given back
       tags:
       - Withdrawal
   /api/payments/differences:
@@ -2871,6 +3010,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the payments that differ from the provider's ledger
       tags:
       - PaymentDifference
   /api/payments/disputes:
@@ -2916,6 +3056,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List disputed payments
       tags:
       - Dispute
   /api/payments/disputes/{orderId}/decision:
@@ -2939,6 +3080,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Record the bank's decision about a dispute
       tags:
       - Dispute
   /api/payments/notifications:
@@ -2955,6 +3097,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Receive a signed webhook of the payment provider
       tags:
       - PaymentNotification
   /api/payments/refunds:
@@ -3007,6 +3151,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the refunds that customers wait for
       tags:
       - OpenRefund
   /api/payments/refunds/{id}/retry:
@@ -3028,6 +3173,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Ask the provider for a failed refund again
       tags:
       - OpenRefund
   /api/payments/refunds/{id}/settlement:
@@ -3055,6 +3201,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Record that staff have paid a refund in another way
       tags:
       - OpenRefund
   /api/payments/statement:
@@ -3083,6 +3230,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Download the statement of payments and refunds
       tags:
       - Statement
   /api/pickups:
@@ -3107,6 +3255,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Find the orders that wait under a pick-up code
       tags:
       - Fulfilment
   /api/products:
@@ -3214,13 +3363,11 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/FoundProducts"
-            text/csv:
-              schema:
-                type: string
-                format: binary
-          description: OK
+          description: The answer is a file instead if `Accept` is text/csv.
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Search the wines
       tags:
       - Product
     post:
@@ -3248,6 +3395,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Add a wine
       tags:
       - Product
   /api/products/countries:
@@ -3264,6 +3412,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: List the countries that the shop has wines from
       tags:
       - Term
   /api/products/imports:
@@ -3299,6 +3449,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Import a file of wines
       tags:
       - ProductFile
   /api/products/suggestions:
@@ -3321,6 +3472,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Suggest terms and wines for the beginning of a search
       tags:
       - Term
   /api/products/terms:
@@ -3335,6 +3488,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: "List the translated countries, regions and grapes"
       tags:
       - Term
   /api/products/{id}:
@@ -3352,6 +3507,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Delete a wine that was never ordered
       tags:
       - Product
     get:
@@ -3372,6 +3528,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get a wine
       tags:
       - Product
     patch:
@@ -3398,6 +3556,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Change a wine
       tags:
       - Product
   /api/products/{id}/corrections:
@@ -3432,6 +3591,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Correct the stock of a wine
       tags:
       - Stock
   /api/products/{id}/movements:
@@ -3481,6 +3641,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the stock movements of a wine
       tags:
       - Stock
   /api/products/{id}/photo:
@@ -3498,6 +3659,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Remove the photo of a wine
       tags:
       - Photo
     put:
@@ -3521,6 +3683,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Upload the photo of a wine
       tags:
       - Photo
   /api/products/{id}/photo/{hash}:
@@ -3552,6 +3715,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the photo of a wine
       tags:
       - Photo
   /api/products/{id}/receipts:
@@ -3579,6 +3744,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Receive bottles into the stock
       tags:
       - Stock
   /api/products/{id}/restock-subscription:
@@ -3596,6 +3762,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: End the restock notice for a wine
       tags:
       - RestockSubscription
     get:
@@ -3616,6 +3783,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Find out whether the customer has a restock notice for a wine
       tags:
       - RestockSubscription
     put:
@@ -3632,6 +3800,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Ask for a mail when a wine is back
       tags:
       - RestockSubscription
   /api/products/{id}/stock:
@@ -3653,6 +3822,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the stock of a wine
       tags:
       - Stock
   /api/replenishments:
@@ -3708,6 +3878,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the requests to the factory
       tags:
       - Replenishment
   /api/restock-subscriptions:
@@ -3724,6 +3895,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the customer's restock notices
       tags:
       - RestockSubscription
   /api/restock-subscriptions/unsubscribe:
@@ -3744,6 +3916,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the page that offers to end a restock notice
       tags:
       - Unsubscribe
     post:
@@ -3763,6 +3937,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: End a restock notice by the link in its mail
       tags:
       - Unsubscribe
   /api/sagas:
@@ -3846,6 +4022,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Search the sagas
       tags:
       - Saga
   /api/sagas/summary:
@@ -3860,6 +4037,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Count the open sagas, and those that have just ended"
       tags:
       - Saga
   /api/sagas/{orderId}:
@@ -3881,6 +4059,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Get the saga of an order, with its log"
       tags:
       - Saga
   /api/sagas/{orderId}/cancel:
@@ -3908,6 +4087,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Cancel an order at its saga
       tags:
       - Saga
   /api/sagas/{orderId}/pause:
@@ -3934,6 +4114,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Pause a saga
       tags:
       - Saga
   /api/sagas/{orderId}/preview:
@@ -3972,6 +4153,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: See what an action would do to a saga
       tags:
       - Saga
   /api/sagas/{orderId}/resume:
@@ -3998,6 +4180,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Resume a saga
       tags:
       - Saga
   /api/sagas/{orderId}/retry:
@@ -4024,6 +4207,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Send the pending command of a saga again
       tags:
       - Saga
   /api/ses/notifications:
@@ -4041,6 +4225,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Receive Amazon's signed report of a bounce or a complaint
       tags:
       - SesNotification
   /api/session:
@@ -4051,6 +4237,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Log a browser out
       tags:
       - Session
     post:
@@ -4066,6 +4254,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Log a browser in with a password
       tags:
       - Session
   /api/session/link:
@@ -4082,6 +4272,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Link a provider's login to an existing account
       tags:
       - Provider
   /api/session/providers/{id}:
@@ -4102,6 +4294,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Begin a login at a provider
       tags:
       - Provider
   /api/session/providers/{id}/code:
@@ -4128,6 +4322,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Finish a login at a provider
       tags:
       - Provider
   /api/session/refresh:
@@ -4138,6 +4334,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Renew the login of a browser
       tags:
       - Session
   /api/session/sign-up:
@@ -4154,6 +4352,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Create an account for a provider's login
       tags:
       - Provider
   /api/shipments/imports:
@@ -4183,8 +4383,69 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Import a carrier's file of tracking numbers
       tags:
       - ShipmentImport
+  /api/shop:
+    get:
+      operationId: shopSeller
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ShopView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the seller and the terms under which the shop sells
+      tags:
+      - Shop
+  /api/shop/privacy:
+    get:
+      operationId: shopPrivacy
+      parameters:
+      - in: query
+        name: version
+        required: false
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LegalTextView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the privacy policy
+      tags:
+      - Shop
+  /api/shop/terms:
+    get:
+      operationId: shopTerms
+      parameters:
+      - in: query
+        name: version
+        required: false
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LegalTextView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the terms of sale
+      tags:
+      - Shop
   /api/staff:
     get:
       operationId: staffStaff
@@ -4222,6 +4483,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the staff
       tags:
       - Staff
     post:
@@ -4241,6 +4503,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Invite a member to the staff, or change a role"
       tags:
       - Staff
   /api/staff/acceptances:
@@ -4257,6 +4520,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Accept an invitation to the staff
       tags:
       - Staff
   /api/staff/changes:
@@ -4296,6 +4560,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List who has changed whose role
       tags:
       - Staff
   /api/staff/{id}:
@@ -4313,6 +4578,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Take a member's role away
       tags:
       - Staff
   /api/staff/{id}/second-factor:
@@ -4330,6 +4596,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Remove the second factor of a member of staff
       tags:
       - SecondFactor
   /api/stores:
@@ -4346,6 +4613,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the stores in which orders can be collected
       tags:
       - Fulfilment
   /api/today:
@@ -4360,6 +4628,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Get the day's sales, and what is to be packed"
       tags:
       - Today
   /api/users:
@@ -4382,6 +4651,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Find a member by e-mail address
       tags:
       - Member
     post:
@@ -4409,6 +4679,8 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Sign up
       tags:
       - Member
   /api/users/confirmations:
@@ -4425,6 +4697,8 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      security: []
+      summary: Confirm an e-mail address with the token of its link
       tags:
       - Member
   /api/users/lookups:
@@ -4447,6 +4721,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Look up many members at once
       tags:
       - Member
   /api/users/me:
@@ -4463,6 +4738,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Delete the member's account
       tags:
       - Member
     get:
@@ -4476,6 +4752,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the member's profile
       tags:
       - Member
     patch:
@@ -4495,6 +4772,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Change the member's name, language or password"
       tags:
       - Member
   /api/users/me/confirmations:
@@ -4505,6 +4783,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Send the confirmation link again
       tags:
       - Member
   /api/users/me/email:
@@ -4521,6 +4800,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
+      summary: Ask to change the member's e-mail address
       tags:
       - Member
   /api/users/me/identification:
@@ -4535,6 +4815,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get the parameters for the identification agency's window
       tags:
       - Identification
     post:
@@ -4554,6 +4835,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Prove the member's age
       tags:
       - Identification
   /api/users/me/logins:
@@ -4570,6 +4852,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the member's logins
       tags:
       - Member
   /api/users/me/providers:
@@ -4586,6 +4869,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the providers that are linked to the account
       tags:
       - Provider
   /api/users/me/providers/{id}:
@@ -4608,6 +4892,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Unlink a provider from the account
       tags:
       - Provider
   /api/users/me/second-factor:
@@ -4624,6 +4909,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: Turn the member's second factor off
       tags:
       - SecondFactor
     get:
@@ -4637,6 +4923,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Find out whether the member has a second factor
       tags:
       - SecondFactor
     post:
@@ -4656,6 +4943,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
+      summary: Begin to set up a second factor
       tags:
       - SecondFactor
   /api/users/me/second-factor/confirmation:
@@ -4676,6 +4964,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Turn the second factor on with its first code
       tags:
       - SecondFactor
   /api/users/search:
@@ -4700,6 +4989,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Search for members by name or address
       tags:
       - Member
   /api/users/{id}:
@@ -4721,6 +5011,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: Get a member
       tags:
       - Member
   /api/withdrawals:
@@ -4770,6 +5061,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: List the returns of all orders
       tags:
       - Withdrawal
   /api/withdrawals/{id}:
@@ -4787,6 +5079,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
+      summary: End a return without a refund
       tags:
       - Withdrawal
   /api/withdrawals/{id}/receipt:
@@ -4814,6 +5107,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      summary: "Receive returned bottles, and refund them"
       tags:
       - Withdrawal
 components:
@@ -4843,6 +5137,8 @@ components:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
       required:
       - email
       - password
@@ -4905,7 +5201,8 @@ components:
         q:
           type: string
           maxLength: 80
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - q
     AddressRules:
@@ -5130,6 +5427,8 @@ components:
         id:
           type: string
           format: uuid
+        lotteryHash:
+          type: string
         minimumSubtotal:
           type: integer
           format: int64
@@ -5182,9 +5481,13 @@ components:
       properties:
         email:
           type: string
+          format: email
+          maxLength: 254
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
       required:
       - email
     ChangedCell:
@@ -5390,8 +5693,8 @@ components:
         reason:
           type: string
           maxLength: 500
-          minLength: 0
-          pattern: "\\P{Cc}*"
+          minLength: 1
+          pattern: "^(?:\\P{Cc}*)$"
         revoke:
           type: boolean
       required:
@@ -5417,11 +5720,13 @@ components:
         en:
           type: string
           maxLength: 300
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         ko:
           type: string
           maxLength: 300
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - en
       - ko
@@ -5461,7 +5766,8 @@ components:
         reason:
           type: string
           maxLength: 500
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - quantity
       - reason
@@ -5477,8 +5783,8 @@ components:
         name:
           type: string
           maxLength: 200
-          minLength: 0
-          pattern: "\\P{Cc}*"
+          minLength: 1
+          pattern: "^(?:\\P{Cc}*)$"
         quantity:
           type: integer
           format: int32
@@ -5508,6 +5814,8 @@ components:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
       required:
       - email
       - password
@@ -5614,7 +5922,8 @@ components:
         deliveryId:
           type: string
           maxLength: 200
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         productId:
           type: string
           format: uuid
@@ -5633,7 +5942,8 @@ components:
         reason:
           type: string
           maxLength: 500
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - reason
     Discount:
@@ -5684,6 +5994,9 @@ components:
     EntryView:
       type: object
       properties:
+        drawAt:
+          type: string
+          format: date-time
         number:
           type: integer
           format: int64
@@ -5696,6 +6009,7 @@ components:
           - ADMITTED
           - WAITING
           - QUEUED
+          - IN_LOTTERY
         position:
           type: integer
           format: int64
@@ -5723,7 +6037,7 @@ components:
           type: string
           maxLength: 200
           minLength: 0
-          pattern: "\\P{Cc}*[^\\s\\p{Cc}]\\P{Cc}*"
+          pattern: "^(?:\\P{Cc}*[^\\s\\p{Cc}]\\P{Cc}*)$"
         paymentWindow:
           type:
           - string
@@ -5747,6 +6061,10 @@ components:
           format: int32
           maximum: 1000000
           minimum: 1
+        safeguards:
+          oneOf:
+          - $ref: "#/components/schemas/Safeguards"
+          - type: "null"
         startsAt:
           type: string
           format: date-time
@@ -5780,6 +6098,8 @@ components:
           enum:
           - RELEASE
           - ALLOCATION
+        lotteryHash:
+          type: string
         missing:
           type: integer
           format: int32
@@ -5810,6 +6130,8 @@ components:
         remaining:
           type: integer
           format: int64
+        safeguards:
+          $ref: "#/components/schemas/Safeguards"
         startsAt:
           type: string
           format: date-time
@@ -5864,6 +6186,8 @@ components:
       properties:
         email:
           type: string
+          format: email
+          maxLength: 254
       required:
       - email
     FoundAddress:
@@ -5954,7 +6278,8 @@ components:
         code:
           type: string
           maxLength: 20
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         identityChecked:
           type: boolean
       required:
@@ -6117,6 +6442,8 @@ components:
       properties:
         email:
           type: string
+          format: email
+          maxLength: 254
         role:
           type: string
           enum:
@@ -6143,6 +6470,8 @@ components:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
       required:
       - password
     Leftover:
@@ -6159,13 +6488,29 @@ components:
           - STAFF
       required:
       - to
+    LegalTextView:
+      type: object
+      properties:
+        text:
+          $ref: "#/components/schemas/Translations"
+        version:
+          type: string
+        versions:
+          type: array
+          items:
+            type: string
+      required:
+      - text
+      - version
+      - versions
     Lift:
       type: object
       properties:
         reason:
           type: string
           maxLength: 500
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - reason
     Line:
@@ -6634,11 +6979,12 @@ components:
       properties:
         country:
           type: string
-          pattern: "[A-Z]{2}"
+          pattern: "^(?:[A-Z]{2})$"
         line1:
           type: string
           maxLength: 200
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         line2:
           type: string
           maxLength: 200
@@ -6646,7 +6992,8 @@ components:
         phone:
           type: string
           maxLength: 40
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         postalCode:
           type: string
           maxLength: 20
@@ -6654,7 +7001,8 @@ components:
         recipient:
           type: string
           maxLength: 100
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - line1
       - phone
@@ -6665,8 +7013,8 @@ components:
         message:
           type: string
           maxLength: 500
-          minLength: 0
-          pattern: "[\\P{Cc}\\r\\n]*"
+          minLength: 1
+          pattern: "^(?:[\\P{Cc}\\r\\n]*)$"
       required:
       - message
     NewClosure:
@@ -6711,8 +7059,8 @@ components:
         name:
           type: string
           maxLength: 200
-          minLength: 0
-          pattern: "\\P{Cc}*"
+          minLength: 1
+          pattern: "^(?:\\P{Cc}*)$"
         paymentWindow:
           type: string
           format: duration
@@ -6734,6 +7082,8 @@ components:
           format: int32
           maximum: 1000000
           minimum: 1
+        safeguards:
+          $ref: "#/components/schemas/Safeguards"
         startsAt:
           type: string
           format: date-time
@@ -6776,7 +7126,8 @@ components:
         email:
           type: string
           maxLength: 254
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         quantity:
           type: integer
           format: int32
@@ -6833,7 +7184,8 @@ components:
         country:
           type: string
           maxLength: 100
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         description:
           type: string
           maxLength: 4000
@@ -6857,16 +7209,17 @@ components:
           minimum: 0
         lwin:
           type: string
-          pattern: "\\d{7}|\\d{11}|\\d{16}|\\d{18}"
+          pattern: "^(?:\\d{7}|\\d{11}|\\d{16}|\\d{18})$"
         name:
           type: string
           maxLength: 200
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         nameKo:
           type: string
           maxLength: 200
           minLength: 0
-          pattern: (?s).*\S.*
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         nonVintage:
           type: boolean
         packSize:
@@ -6882,16 +7235,18 @@ components:
         producer:
           type: string
           maxLength: 200
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         producerKo:
           type: string
           maxLength: 200
           minLength: 0
-          pattern: (?s).*\S.*
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         region:
           type: string
           maxLength: 100
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         reorderPoint:
           type: integer
           format: int32
@@ -6906,7 +7261,7 @@ components:
           type: string
           maxLength: 60
           minLength: 0
-          pattern: (?s).*\S.*
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         stockManagerEmail:
           type: string
           format: email
@@ -6956,7 +7311,8 @@ components:
         reason:
           type: string
           maxLength: 500
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         restock:
           type: boolean
       required:
@@ -6979,7 +7335,8 @@ components:
         carrier:
           type: string
           maxLength: 100
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         moreTrackingNumbers:
           type: array
           items:
@@ -6991,7 +7348,8 @@ components:
         trackingNumber:
           type: string
           maxLength: 100
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - carrier
       - trackingNumber
@@ -7135,6 +7493,7 @@ components:
           - TEST_PAYMENT
           - DISPUTE
           - CHARGEBACK
+          - REVIEW
         id:
           type: string
           format: uuid
@@ -7662,6 +8021,8 @@ components:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
       required:
       - password
     PasswordAndCode:
@@ -7673,6 +8034,8 @@ components:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
       required:
       - code
       - password
@@ -7711,7 +8074,8 @@ components:
         token:
           type: string
           maxLength: 2000
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - method
       - token
@@ -8055,7 +8419,7 @@ components:
           type: string
           maxLength: 100
           minLength: 0
-          pattern: (?s).*\S.*
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         description:
           type:
           - string
@@ -8072,7 +8436,7 @@ components:
             type: string
             maxLength: 60
             minLength: 0
-            pattern: (?s).*\S.*
+            pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
           maxItems: 20
           minItems: 1
         lwin:
@@ -8083,7 +8447,7 @@ components:
           type: string
           maxLength: 200
           minLength: 0
-          pattern: (?s).*\S.*
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         nameKo:
           type:
           - string
@@ -8104,7 +8468,7 @@ components:
           type: string
           maxLength: 200
           minLength: 0
-          pattern: (?s).*\S.*
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         producerKo:
           type:
           - string
@@ -8113,7 +8477,7 @@ components:
           type: string
           maxLength: 100
           minLength: 0
-          pattern: (?s).*\S.*
+          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         reorderPoint:
           type:
           - integer
@@ -8198,11 +8562,13 @@ components:
         code:
           type: string
           maxLength: 4096
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
         state:
           type: string
           maxLength: 256
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - code
       - state
@@ -8247,6 +8613,8 @@ components:
       properties:
         email:
           type: string
+          format: email
+          maxLength: 254
         locale:
           type: string
           enum:
@@ -8254,6 +8622,8 @@ components:
           - en
         name:
           type: string
+          maxLength: 100
+          minLength: 1
       required:
       - email
       - locale
@@ -8268,7 +8638,8 @@ components:
         reason:
           type: string
           maxLength: 500
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - reason
     Receipt:
@@ -8476,6 +8847,8 @@ components:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 10
         token:
           type: string
           format: password
@@ -8489,6 +8862,69 @@ components:
           type: boolean
       required:
       - subscribed
+    ReviewGroup:
+      type: object
+      properties:
+        orders:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReviewedOrder"
+        shared:
+          type: array
+          items:
+            type: string
+            enum:
+            - MAILBOX
+            - PHONE
+            - ADDRESS
+            - CARD
+          uniqueItems: true
+      required:
+      - orders
+      - shared
+    ReviewedOrder:
+      type: object
+      properties:
+        address:
+          $ref: "#/components/schemas/Address"
+        clearedBy:
+          type: string
+        customerId:
+          type: string
+          format: uuid
+        email:
+          type: string
+        held:
+          type: boolean
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        quantity:
+          type: integer
+          format: int32
+        status:
+          type: string
+          enum:
+          - PENDING
+          - RESERVED
+          - NOTPAYED
+          - PAYING
+          - PREPARING
+          - SHIPPING
+          - DELIVERED
+          - READY
+          - COLLECTED
+          - STOCK_OUT
+          - TIMEOUT
+          - CANCELLED
+      required:
+      - customerId
+      - held
+      - id
+      - quantity
+      - status
     RoleChange:
       type: object
       properties:
@@ -8529,6 +8965,19 @@ components:
       - id
       - memberId
       - to
+    Safeguards:
+      type: object
+      properties:
+        boughtBefore:
+          type: boolean
+        confirmedBefore:
+          type: string
+          format: date-time
+        lotteryWindow:
+          type: string
+          format: duration
+        reviewed:
+          type: boolean
     SagaLine:
       type: object
       properties:
@@ -8686,7 +9135,8 @@ components:
         settlement:
           type: string
           maxLength: 500
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - settlement
     ShareOrder:
@@ -8719,6 +9169,39 @@ components:
       - carrier
       - parcels
       - trackingNumber
+    ShopView:
+      type: object
+      properties:
+        address:
+          type: string
+        businessNumber:
+          type: string
+        country:
+          type: string
+        currency:
+          type: string
+        currencyDigits:
+          type: integer
+          format: int32
+        email:
+          type: string
+        mailOrderNumber:
+          type: string
+        name:
+          type: string
+        phone:
+          type: string
+        privacy:
+          type: string
+        representative:
+          type: string
+        terms:
+          type: string
+        trial:
+          type: boolean
+        withdrawalDays:
+          type: integer
+          format: int32
     Shortage:
       type: object
       properties:
@@ -8774,6 +9257,8 @@ components:
       properties:
         email:
           type: string
+          format: email
+          maxLength: 254
         locale:
           type: string
           enum:
@@ -8781,9 +9266,17 @@ components:
           - en
         name:
           type: string
+          maxLength: 100
+          minLength: 1
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 10
+        proof:
+          type: string
+          maxLength: 1000
+          minLength: 0
       required:
       - email
       - name
@@ -8856,7 +9349,8 @@ components:
         reference:
           type: string
           maxLength: 100
-          minLength: 0
+          minLength: 1
+          pattern: ^\s*\S
       required:
       - quantity
       - reference
@@ -9131,12 +9625,24 @@ components:
       - expiresIn
       - refreshToken
       - tokenType
+    Translations:
+      type: object
+      properties:
+        en:
+          type: string
+        ko:
+          type: string
+      required:
+      - en
+      - ko
     Unlink:
       type: object
       properties:
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
       required:
       - password
     UpdateProfile:
@@ -9145,6 +9651,8 @@ components:
         currentPassword:
           type: string
           format: password
+          maxLength: 128
+          minLength: 1
         locale:
           type: string
           enum:
@@ -9152,9 +9660,13 @@ components:
           - en
         name:
           type: string
+          maxLength: 100
+          minLength: 1
         password:
           type: string
           format: password
+          maxLength: 128
+          minLength: 10
     Wish:
       type: object
       properties:

@@ -41,6 +41,10 @@
       <artifactId>spring-security-oauth2-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.altcha</groupId>
+      <artifactId>altcha</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.winemall</groupId>
       <artifactId>service-starter-test</artifactId>
       <scope>test</scope>

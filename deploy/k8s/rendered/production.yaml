@@ -1,4 +1,4 @@
-# Rendered by ../render from sources e3d61213b9ec193f60f3b0b5bed94bfa34d1170fe8b04856b9bda9e824776e20
+# Rendered by ../render from sources afe04bfc3057d5372cc12617b0606710378065bb93a446d597f6afecf264c879
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -3038,6 +3038,8 @@ spec:
         ports:
         - containerPort: 8080
           name: http
+        - containerPort: 8088
+          name: metrics
         readinessProbe:
           failureThreshold: 2
           httpGet:
@@ -4897,13 +4899,7 @@ spec:
     matches:
     - path:
         type: PathPrefix
-        value: /api
-    - path:
-        type: PathPrefix
-        value: /docs
-    - path:
-        type: PathPrefix
-        value: /.well-known
+        value: /
     timeouts:
       request: 0s
 ---
@@ -5489,6 +5485,33 @@ spec:
   replicas: 3
 ---
 apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  labels:
+    strimzi.io/cluster: winemall
+  name: user.links
+  namespace: winemall
+spec:
+  config:
+    min.insync.replicas: 2
+  partitions: 12
+  replicas: 3
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  labels:
+    strimzi.io/cluster: winemall
+  name: user.links.links.dlt
+  namespace: winemall
+spec:
+  config:
+    min.insync.replicas: 2
+    retention.ms: 2592000000
+  partitions: 3
+  replicas: 3
+---
+apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
 metadata:
   labels:
@@ -5752,6 +5775,21 @@ spec:
       - Write
       resource:
         name: user.events.customer.dlt
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
+      - Read
+      resource:
+        name: user.links
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
+      - Read
+      - Write
+      resource:
+        name: user.links.links.dlt
         patternType: literal
         type: topic
     - operations:
@@ -6090,6 +6128,13 @@ spec:
         type: topic
     - operations:
       - Describe
+      - Write
+      resource:
+        name: user.links
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
       - Read
       - Write
       resource:
@@ -6403,6 +6448,27 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
+  name: gateway
+  namespace: winemall
+spec:
+  podMetricsEndpoints:
+  - interval: 15s
+    path: /actuator/prometheus
+    port: metrics
+    relabelings:
+    - replacement: winemall/$1
+      sourceLabels:
+      - __meta_kubernetes_pod_label_app_kubernetes_io_name
+      targetLabel: job
+    scrapeTimeout: 5s
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: service
+      app.kubernetes.io/name: gateway
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
   name: services
   namespace: winemall
 spec:
@@ -6417,6 +6483,11 @@ spec:
       targetLabel: job
     scrapeTimeout: 5s
   selector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: NotIn
+      values:
+      - gateway
     matchLabels:
       app.kubernetes.io/component: service
 ---
@@ -8005,13 +8076,13 @@ spec:
         matchLabels:
           kubernetes.io/metadata.name: monitoring
     ports:
-    - port: 8080
     - port: 8081
     - port: 8082
     - port: 8083
     - port: 8084
     - port: 8085
     - port: 8086
+    - port: 8088
   podSelector:
     matchLabels:
       app.kubernetes.io/component: service

@@ -1,4 +1,4 @@
-# Rendered by ../render from sources e3d61213b9ec193f60f3b0b5bed94bfa34d1170fe8b04856b9bda9e824776e20
+# Rendered by ../render from sources afe04bfc3057d5372cc12617b0606710378065bb93a446d597f6afecf264c879
 apiVersion: v1
 kind: Namespace
 metadata:

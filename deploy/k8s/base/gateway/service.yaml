@@ -39,6 +39,7 @@ spec:
           image: ghcr.io/winemall/gateway
           ports:
             - {name: http, containerPort: 8080}
+            - {name: metrics, containerPort: 8088}
           envFrom:
             - configMapRef: {name: addresses}
             - configMapRef: {name: merchant}

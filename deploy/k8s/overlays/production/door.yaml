@@ -34,11 +34,8 @@ spec:
     - {name: winemall, sectionName: https}
   hostnames: [shop.winemall.example]
   rules:
-    # The same port serves health and metrics, which are not public.
     - matches:
-        - path: {type: PathPrefix, value: /api}
-        - path: {type: PathPrefix, value: /docs}
-        - path: {type: PathPrefix, value: /.well-known}
+        - path: {type: PathPrefix, value: /}
       # The gateway has its own timeouts, up to nearly a minute. Envoy's default is 15 s.
       timeouts: {request: 0s}
       backendRefs:

@@ -498,13 +498,13 @@ spec:
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: monitoring}
       ports:
-        - {port: 8080}
         - {port: 8081}
         - {port: 8082}
         - {port: 8083}
         - {port: 8084}
         - {port: 8085}
         - {port: 8086}
+        - {port: 8088}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

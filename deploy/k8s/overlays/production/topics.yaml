@@ -124,6 +124,16 @@ spec:
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata:
+  name: user.links
+  labels: {strimzi.io/cluster: winemall}
+spec:
+  partitions: 12
+  replicas: 3
+  config: {min.insync.replicas: 2}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
   name: order.events.vip.dlt
   labels: {strimzi.io/cluster: winemall}
 spec:
@@ -285,6 +295,16 @@ apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata:
   name: user.events.customer.dlt
+  labels: {strimzi.io/cluster: winemall}
+spec:
+  partitions: 3
+  replicas: 3
+  config: {min.insync.replicas: 2, retention.ms: 2592000000}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: user.links.links.dlt
   labels: {strimzi.io/cluster: winemall}
 spec:
   partitions: 3

@@ -15,6 +15,8 @@ spec:
         operations: [Describe, Read]
       - resource: {type: topic, name: user.events, patternType: literal}
         operations: [Describe, Write]
+      - resource: {type: topic, name: user.links, patternType: literal}
+        operations: [Describe, Write]
       - resource: {type: topic, name: order.events.vip.dlt, patternType: literal}
         operations: [Describe, Read, Write]
 ---
@@ -180,6 +182,10 @@ spec:
       - resource: {type: topic, name: product.events.staff.dlt, patternType: literal}
         operations: [Describe, Read, Write]
       - resource: {type: topic, name: user.events.customer.dlt, patternType: literal}
+        operations: [Describe, Read, Write]
+      - resource: {type: topic, name: user.links, patternType: literal}
+        operations: [Describe, Read]
+      - resource: {type: topic, name: user.links.links.dlt, patternType: literal}
         operations: [Describe, Read, Write]
       - resource: {type: topic, name: coupon.events.coupons.dlt, patternType: literal}
         operations: [Describe, Read, Write]

@@ -75,7 +75,8 @@ resilience4j.circuitbreaker:
     writable-stack-trace-enabled: false
 
 management:
-  endpoints.web.exposure.include: [health, prometheus]
+  # The metrics are served by MetricsServer.
+  endpoints.web.exposure.include: [health]
   endpoints.web.discovery.enabled: false
   endpoint.health.probes.enabled: true
   # Ready without Redis and without services: the gateway answers 503 for them.

@@ -65,6 +65,7 @@ export type Entry = Narrowed<
   | { outcome: "ADMITTED"; orderId: string; number: number; receipt: string }
   | { outcome: "WAITING"; position: number }
   | { outcome: "QUEUED"; position: number; ticket: string; retryAfter: number }
+  | { outcome: "IN_LOTTERY"; drawAt: string }
 >;
 
 /** The counts of a sale event's start. Counts of 0 are absent in the series. */

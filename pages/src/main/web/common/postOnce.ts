@@ -45,7 +45,9 @@ async function once<T>(
   localStorage.setItem(name, JSON.stringify([content, key]));
   try {
     const answer = await repeatWhileAway(() => send(key), attempts);
-    localStorage.removeItem(name);
+    // The same request asks for the result of a lottery.
+    if ((answer as { outcome?: string } | undefined)?.outcome !== "IN_LOTTERY")
+      localStorage.removeItem(name);
     return answer;
   } catch (error) {
     if (error instanceof Refused) localStorage.removeItem(name);

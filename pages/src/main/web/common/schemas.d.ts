@@ -92,6 +92,7 @@ export interface components {
             createdAt: string;
             discount: components["schemas"]["Discount"];
             id: string;
+            lotteryHash?: string;
             minimumSubtotal: number;
             name: string;
             quantity: number;
@@ -258,9 +259,10 @@ export interface components {
             uri: string;
         };
         EntryView: {
+            drawAt?: string;
             number?: number;
             orderId?: string;
-            outcome: "ADMITTED" | "WAITING" | "QUEUED";
+            outcome: "ADMITTED" | "WAITING" | "QUEUED" | "IN_LOTTERY";
             position?: number;
             receipt?: string;
             retryAfter?: number;
@@ -275,6 +277,7 @@ export interface components {
             price?: number | null;
             productId?: string;
             quantity?: number;
+            safeguards?: components["schemas"]["Safeguards"] | null;
             startsAt?: string;
             tiers?: components["schemas"]["Tier"][] | null;
             waitingLine?: boolean;
@@ -286,6 +289,7 @@ export interface components {
             endsAt: string;
             id: string;
             kind?: "RELEASE" | "ALLOCATION";
+            lotteryHash?: string;
             missing?: number;
             name: string;
             now: string;
@@ -296,6 +300,7 @@ export interface components {
             quantity: number;
             reason?: string;
             remaining: number;
+            safeguards?: components["schemas"]["Safeguards"];
             startsAt: string;
             status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
             tiers?: components["schemas"]["Tier"][];
@@ -397,6 +402,11 @@ export interface components {
         Leftover: {
             releaseId?: string;
             to: "SALE" | "RELEASE" | "STAFF";
+        };
+        LegalTextView: {
+            text: components["schemas"]["Translations"];
+            version: string;
+            versions: string[];
         };
         Lift: {
             reason: string;
@@ -555,6 +565,7 @@ export interface components {
             price?: number;
             productId: string;
             quantity: number;
+            safeguards?: components["schemas"]["Safeguards"];
             startsAt: string;
             tiers?: components["schemas"]["Tier"][];
             waitingLine?: boolean;
@@ -659,7 +670,7 @@ export interface components {
             discount: number;
             eventId?: string;
             fulfilment?: components["schemas"]["Fulfilment"];
-            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK";
+            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW";
             id: string;
             lines: components["schemas"]["LineView"][];
             packedAt?: string;
@@ -1057,6 +1068,21 @@ export interface components {
         RestockSubscription: {
             subscribed: boolean;
         };
+        ReviewGroup: {
+            orders: components["schemas"]["ReviewedOrder"][];
+            shared: ("MAILBOX" | "PHONE" | "ADDRESS" | "CARD")[];
+        };
+        ReviewedOrder: {
+            address?: components["schemas"]["Address"];
+            clearedBy?: string;
+            customerId: string;
+            email?: string;
+            held: boolean;
+            id: string;
+            name?: string;
+            quantity: number;
+            status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+        };
         RoleChange: {
             at: string;
             changedBy: string;
@@ -1066,6 +1092,12 @@ export interface components {
             id: string;
             memberId: string;
             to: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
+        };
+        Safeguards: {
+            boughtBefore?: boolean;
+            confirmedBefore?: string;
+            lotteryWindow?: string;
+            reviewed?: boolean;
         };
         SagaLine: {
             left?: number;
@@ -1119,6 +1151,22 @@ export interface components {
             parcels: components["schemas"]["Parcel"][];
             trackingNumber: string;
         };
+        ShopView: {
+            address?: string;
+            businessNumber?: string;
+            country?: string;
+            currency?: string;
+            currencyDigits?: number;
+            email?: string;
+            mailOrderNumber?: string;
+            name?: string;
+            phone?: string;
+            privacy?: string;
+            representative?: string;
+            terms?: string;
+            trial?: boolean;
+            withdrawalDays?: number;
+        };
         Shortage: {
             available: number;
             name?: string;
@@ -1139,6 +1187,7 @@ export interface components {
             locale?: "ko" | "en";
             name: string;
             password: string;
+            proof?: string;
         };
         StaffMember: {
             email: string;
@@ -1243,6 +1292,10 @@ export interface components {
             expiresIn: number;
             refreshToken: string;
             tokenType: string;
+        };
+        Translations: {
+            en: string;
+            ko: string;
         };
         Unlink: {
             password: string;

@@ -11,6 +11,8 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   noMoneyMoved?: boolean;
   /** Where the customer has to go first. */
   url?: string;
+  /** To be solved before a sign-up. */
+  challenge?: { challenge: string; salt: string; maxnumber: number };
   /** When the refusal ends. */
   until?: string;
   /** Seconds, from `Retry-After`. */

@@ -941,6 +941,10 @@ export const text = {
   holdReasons: {
     TEST_PAYMENT: t("Test payment: do not send", "테스트 결제: 발송 금지"),
     DISPUTE: t("Disputed: do not send", "이의 제기 중: 발송 금지"),
+    REVIEW: t(
+      "Resembles another order: decide on the page of its release",
+      "유사 주문 있음: 판매 화면에서 결정",
+    ),
     CHARGEBACK: t("Money taken back: do not send", "카드사 결제 취소: 발송 금지"),
   } satisfies Record<NonNullable<Order["hold"]>, string>,
   disputed: (count: number) =>
@@ -1205,6 +1209,57 @@ export const text = {
   forAllAt: t("Open to all customers", "모든 고객에게 시작"),
   forAllHint: t("VIP customers only until then, if filled in", "입력하면 그때까지 VIP 고객만"),
   vipQuantity: t("Bottles for VIP customers until then", "그때까지 VIP 고객에게 판매할 병 수"),
+  safeguards: {
+    lottery: t("Draw before the start", "시작 전 추첨 접수 시간"),
+    lotteryHint: t(
+      "All who press during this time have the same chance, so speed gains a script nothing.",
+      "이 시간 동안 접수한 고객은 기회가 같아서 매크로가 빨라도 유리하지 않습니다.",
+    ),
+    lastSecond: t("The last second only", "마지막 1초만"),
+    confirmedBefore: t("Only accounts confirmed before", "이 시각 이전에 인증한 계정만"),
+    confirmedHint: t(
+      "Leave it empty for all accounts.",
+      "비워 두면 모든 계정이 참여할 수 있습니다.",
+    ),
+    boughtBefore: t(
+      "Only customers who have bought before. With a time above, either is enough",
+      "구매 이력이 있는 고객만. 위의 시각도 입력하면 둘 중 하나만 충족하면 됩니다",
+    ),
+    reviewed: t(
+      "Hold orders that share a mailbox, phone number, address or card",
+      "메일함, 전화번호, 주소, 카드가 같은 주문 보류",
+    ),
+  },
+  review: {
+    title: t("Related orders", "유사 주문"),
+    none: t(
+      "No orders of different customers have anything in common.",
+      "서로 겹치는 주문이 없습니다.",
+    ),
+    shared: (traits: string) => t(`In common: ${traits}`, `같은 항목: ${traits}`),
+    changed: t("Its address has changed since it was held.", "보류된 뒤에 주소가 바뀌었습니다."),
+    traits: {
+      MAILBOX: t("mailbox", "메일함"),
+      PHONE: t("phone number", "전화번호"),
+      ADDRESS: t("address", "주소"),
+      CARD: t("card", "카드"),
+    },
+    destination: t("Sent to", "배송지"),
+    decision: t("Decision", "결정"),
+    clear: t("Let it go", "보류 해제"),
+    clearTitle: t("Let this order go out?", "이 주문의 보류를 해제할까요?"),
+    clearDetail: t(
+      "It can then be packed or handed over like any other.",
+      "해제하면 다른 주문처럼 포장하거나 전달할 수 있습니다.",
+    ),
+    clearedBy: (name: string) => t(`Let go by ${name}`, `${name} 해제`),
+    takeBack: t("Take back", "주문 취소"),
+    takeBackTitle: t("Cancel and refund this order?", "이 주문을 취소하고 환불할까요?"),
+    takeBackDetail: t(
+      "While the release is open, its bottles go to the next customer in the queue.",
+      "판매가 진행 중이면 와인은 다음 대기자에게 배정됩니다.",
+    ),
+  },
   withQueue: t("With a queue for bottles that come back", "돌아온 와인을 기다리는 줄 만들기"),
   ofBottles: t("bottles in all", "전체 병 수"),
   counters: t("Both counters", "두 집계"),

@@ -116,7 +116,22 @@ export const en = {
     signInNow: "Sign in now, so that you are ready",
     confirmNow: "Confirm your email address now. You need it for this release",
     leaveOpen: (at: string) =>
-      `Leave this page open. The button switches on at ${at}. Coming early does not change your place.`,
+      `Leave this page open. The button switches on a second before ${at}. Lots decide among the clicks of that second, and later clicks count in the order in which they arrive.`,
+    limited: (confirmed?: string, bought?: boolean) =>
+      `Only for customers who ${[confirmed && `confirmed their email address before ${confirmed}`, bought && "have bought from us before"].filter(Boolean).join(", or ")}.`,
+    lottery: {
+      before: (window: string) =>
+        `A draw opens ${window} before the start. All who enter it have the same chance. Later clicks count in the order in which they arrive.`,
+      isOpen: (at: string) => `The draw is open until ${at}`,
+      enter: "Enter the draw",
+      sameChance: (price: string) =>
+        `There is no hurry: all who enter in time have the same chance. If you are drawn, you have a few minutes to pay ${price}.`,
+      entered: "You are in the draw",
+      stay: (at: string) =>
+        `This page shows the result at ${at}. Please be here then, because winners have only a few minutes to pay.`,
+      fair: "How you can check the draw",
+      hash: "The lots follow from a secret that we publish after the release. This is its SHA-256 hash, so we cannot change it any more.",
+    },
     isOpen: "On sale now",
     take: "Order one bottle",
     oneClick: (price: string) =>
@@ -185,6 +200,8 @@ export const en = {
     wrong: {
       NOT_SIGNED: "This is no receipt that we signed. Please paste all of it.",
       OTHER_EVENT: "This receipt is for another release.",
+      OTHER_LOTTERY:
+        "The draw used another secret than we had announced. Please tell us, and others.",
       LOG_CHANGED: "The list has been changed after the sale. Please tell us, and others.",
       NOT_IN_LOG:
         "The list does not have your place as the receipt says. Please tell us, and others.",
@@ -344,6 +361,11 @@ export const en = {
       DISPUTE: {
         title: "Your order is on hold",
         detail: "Your bank is looking into the payment. We go on when it has decided.",
+      },
+      REVIEW: {
+        title: "We are checking your order",
+        detail:
+          "This release is limited for each person, so our staff look at some orders before they go out.",
       },
       CHARGEBACK: {
         title: "Your order is on hold",

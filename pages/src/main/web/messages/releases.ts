@@ -43,7 +43,7 @@ export const releaseTexts = inLanguage({
       parts: [
         [
           "One click, one place",
-          "When a release opens, the button on its page switches on by itself. Your place is decided by when your click reaches us. Clicks in the last second before the start all count at the start, and lots decide among them. Clicking again, or opening several pages, changes nothing.",
+          "The button on a release's page switches on by itself, a second before the start or, if the page says so, some minutes before. Lots decide among all who press it before the start. After that, your place is decided by when your click reaches us. Clicking again, or opening several pages, changes nothing.",
         ],
         [
           "When very many come at once",
@@ -99,7 +99,7 @@ export const releaseTexts = inLanguage({
       parts: [
         [
           "한 번만 누르시면 됩니다",
-          "판매가 시작되면 주문 버튼이 자동으로 활성화됩니다. 순서는 주문이 접수된 시각으로 정해지며, 여러 번 누르거나 창을 여러 개 여셔도 달라지지 않습니다. 시작 직전 1초 안에 접수된 주문은 모두 시작 시각에 접수된 것으로 보고 추첨으로 순서를 정합니다.",
+          "주문 버튼은 시작 1초 전에, 판매에 따라서는 몇 분 전에 자동으로 활성화됩니다. 시작 전에 접수된 주문은 추첨으로 순서를 정하고, 그 뒤에는 접수된 시각으로 정합니다. 여러 번 누르거나 창을 여러 개 여셔도 순서는 달라지지 않습니다.",
         ],
         [
           "접속자가 많을 때",

@@ -1,22 +1,9 @@
-import { useEffect } from "preact/hooks";
 import { messages } from "../messages";
-import { createStore } from "../common/store";
-
-const download = createStore<typeof import("./laterPages") | "failed" | undefined>(undefined);
-
-async function load() {
-  try {
-    download.set(await import("./laterPages"));
-  } catch (error) {
-    if (!(error instanceof TypeError)) throw error;
-    download.set("failed");
-  }
-}
+import { useLaterPages } from "./useLaterPages";
 
 /** The fields of an address. Only members need them, so they are not part of the first download. */
 export function LaterAddressFields() {
-  const later = download.use();
-  useEffect(() => void load(), []);
+  const later = useLaterPages();
   const text = messages.fulfilment;
   if (later === "failed")
     return (

@@ -40,3 +40,4 @@ export const laterPages = {
 };
 
 export { AddressFields } from "../common/AddressFields";
+export { Aftermath } from "./release/Aftermath";

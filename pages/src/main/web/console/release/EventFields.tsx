@@ -12,15 +12,37 @@ type Fields = Record<string, string>;
 
 /** What was typed, as the API takes it. */
 function planOf(fields: Fields): Record<string, unknown> {
-  const values = Object.entries(fields).map(([name, value]) => {
-    if (name === "startsAt" || name === "endsAt") return [name, instantOf(value)];
-    if (["quantity", "perCustomer", "price"].includes(name)) {
-      return [name, value ? Number(value) : null];
-    }
-    return [name, name === "waitingLine" ? value === "on" : value];
-  });
+  const values = Object.entries(fields)
+    .filter(([name]) => !SAFEGUARDS.includes(name))
+    .map(([name, value]) => {
+      if (name === "startsAt" || name === "endsAt") return [name, instantOf(value)];
+      if (["quantity", "perCustomer", "price"].includes(name)) {
+        return [name, value ? Number(value) : null];
+      }
+      return [name, name === "waitingLine" ? value === "on" : value];
+    });
   return Object.fromEntries(values);
 }
+
+const SAFEGUARDS = ["lotteryWindow", "confirmedBefore", "boughtBefore", "reviewed"];
+
+/** Null if none is chosen. */
+function safeguardsOf({ lotteryWindow, confirmedBefore, boughtBefore, reviewed }: Fields) {
+  const chosen = {
+    ...(lotteryWindow && { lotteryWindow }),
+    ...(confirmedBefore && { confirmedBefore: instantOf(confirmedBefore) }),
+    ...(boughtBefore && { boughtBefore: true }),
+    ...(reviewed && { reviewed: true }),
+  };
+  return Object.keys(chosen).length > 0 ? chosen : null;
+}
+
+const safeguardFields = ({ safeguards = {} }: SaleEvent): Fields => ({
+  lotteryWindow: safeguards.lotteryWindow ?? "",
+  confirmedBefore: safeguards.confirmedBefore ? minuteOf(safeguards.confirmedBefore) : "",
+  boughtBefore: safeguards.boughtBefore ? "on" : "",
+  reviewed: safeguards.reviewed ? "on" : "",
+});
 
 export const newPlan = ({
   waitingLine = "",
@@ -36,6 +58,7 @@ export const newPlan = ({
     ...(price && { price }),
     ...(paymentWindow && { paymentWindow }),
   }),
+  ...(safeguardsOf(fields) && { safeguards: safeguardsOf(fields) }),
   ...(forAllAt && {
     tiers: [
       {
@@ -62,9 +85,15 @@ export function changesOf(event: SaleEvent, fields: Fields) {
     waitingLine: event.waitingLine ? "on" : "",
   };
   const typed = event.status === "SCHEDULED" ? { waitingLine: "", ...fields } : fields;
-  return planOf(
-    Object.fromEntries(Object.entries(typed).filter(([name, value]) => value !== before[name])),
-  );
+  const hasOtherSafeguards =
+    event.status === "SCHEDULED" &&
+    Object.entries(safeguardFields(event)).some(([name, value]) => value !== (fields[name] ?? ""));
+  return {
+    ...planOf(
+      Object.fromEntries(Object.entries(typed).filter(([name, value]) => value !== before[name])),
+    ),
+    ...(hasOtherSafeguards && { safeguards: safeguardsOf(fields) }),
+  };
 }
 
 /** The fields of a sale event, new or to be changed. Once it has opened, bottles can be added, and times changed. */
@@ -132,6 +161,48 @@ export function EventFields({ event }: { event?: SaleEvent }) {
         <input type="checkbox" name="waitingLine" defaultChecked={event?.waitingLine ?? false} />
         <span>{text.withQueue}</span>
       </label>
+      <Safeguards chosen={event ? safeguardFields(event) : {}} />
+    </>
+  );
+}
+
+const LOTTERIES = ["PT1M", "PT2M", "PT5M", "PT10M"];
+
+function Safeguards({ chosen }: { chosen: Fields }) {
+  const words = text.safeguards;
+  return (
+    <>
+      <div class="field">
+        <label for="lotteryWindow">{words.lottery}</label>
+        <select
+          class="input"
+          id="lotteryWindow"
+          name="lotteryWindow"
+          aria-describedby="lottery-hint"
+        >
+          {[...new Set([chosen["lotteryWindow"] ?? "", "", ...LOTTERIES])].map((window) => (
+            <option value={window}>
+              {window ? duration(secondsOf(window)) : words.lastSecond}
+            </option>
+          ))}
+        </select>
+        <p class="hint" id="lottery-hint">
+          {words.lotteryHint}
+        </p>
+      </div>
+      <Field
+        name="confirmedBefore"
+        type="datetime-local"
+        label={words.confirmedBefore}
+        hint={words.confirmedHint}
+        defaultValue={chosen["confirmedBefore"]}
+      />
+      {(["boughtBefore", "reviewed"] as const).map((name) => (
+        <label class="check">
+          <input type="checkbox" name={name} defaultChecked={chosen[name] === "on"} />
+          <span>{words[name]}</span>
+        </label>
+      ))}
     </>
   );
 }

@@ -22,6 +22,7 @@ import { changesOf, EventFields } from "./EventFields";
 import { eventLook } from "./EventsPage";
 import { Wishes } from "./Wishes";
 import { Board, Table } from "../Board";
+import { Reviews } from "./Reviews";
 
 const SIDES = ["free", "held", "sold", "withdrawn"] as const;
 const SECONDS_MAX = 120;
@@ -114,6 +115,7 @@ export function EventPage({ id }: { id: string }) {
       >
         {audit.data ? <Counters audit={audit.data} /> : <p class="soft">{text.notOpenedYet}</p>}
       </Section>
+      {it.status !== "SCHEDULED" && it.safeguards?.reviewed && <Reviews of={id} />}
       {it.status !== "SCHEDULED" && <Wishes event={it} />}
       {it.status !== "SCHEDULED" && (
         <>

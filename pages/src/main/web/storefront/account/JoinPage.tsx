@@ -10,6 +10,7 @@ import { logIn } from "../../common/member";
 import { useAction } from "../../common/useAction";
 import { NewPassword } from "./NewPassword";
 import { ProviderButtons, useProviders } from "./Providers";
+import { withProofOfWork } from "./proofOfWork";
 
 export function JoinPage() {
   const [query] = useQuery();
@@ -19,7 +20,9 @@ export function JoinPage() {
   const join = (event: SubmitEvent) => {
     const { name = "", email = "", password = "" } = fieldsOf(event);
     void run(async () => {
-      await postOnce("/api/users", { name, email, password, locale: language });
+      await withProofOfWork((proof) =>
+        postOnce("/api/users", { name, email, password, locale: language, proof }),
+      );
       await logIn({ email, password }, query.get("then"));
     });
   };

@@ -8,6 +8,7 @@ import { Failure } from "../../common/Failure";
 import { mayHavePlace } from "../places";
 import { useAction } from "../../common/useAction";
 import { verifyPlace, type Verdict } from "./verifyPlace";
+import { announcedHash } from "./lottery";
 
 /** Verifies a receipt against the published admission log, in the browser and not on the shop's server. */
 export function ReceiptCheck({ event }: { event: SaleEvent }) {
@@ -27,7 +28,7 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
         getText(`${path}/admissions`),
         get<{ keys: JsonWebKey[] }>("/api/events/receipt-keys"),
       ]);
-      setVerdict(await verifyPlace(event.id, String(receipt), log, keys));
+      setVerdict(await verifyPlace(event.id, String(receipt), log, keys, announcedHash(event)));
     });
   };
 

@@ -9,7 +9,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { descriptionOf } from "../../common/wineTexts";
 import { Unloaded } from "../Unloaded";
 import { Facts } from "../wine/Facts";
-import { Aftermath } from "./Aftermath";
+import { useLaterPages } from "../useLaterPages";
 import { openingOf } from "./openingOf";
 import { ReleaseStatus } from "./ReleaseStatus";
 
@@ -28,15 +28,21 @@ export function ReleasePage({ id }: { id: string }) {
   const results = useLoaded<Statistics>(
     event?.status === "CLOSED" ? `/api/events/${id}/statistics` : undefined,
   );
+  const later = useLaterPages(event?.status === "CLOSED");
   const wasShown = useRef(false);
   if (!event) return <Unloaded loaded={loaded} />;
   if (!wine) return <Unloaded loaded={product} />;
   // Results that came later would push the rest of the page down.
-  if (event.status === "CLOSED" && !wasShown.current && !results.data && !results.problem)
+  if (
+    event.status === "CLOSED" &&
+    !wasShown.current &&
+    (!later || (!results.data && !results.problem))
+  )
     return <Unloaded loaded={results} />;
   wasShown.current = true;
 
   const text = messages.release;
+  const { confirmedBefore, boughtBefore } = event.safeguards ?? {};
   const isUpcoming = event.status === "SCHEDULED";
   return (
     <Page title={text.title(titleOf(wine))}>
@@ -58,8 +64,18 @@ export function ReleasePage({ id }: { id: string }) {
           ))}
         </header>
         <div class="stack wider">
+          {(confirmedBefore || boughtBefore) && (
+            <p class="notice">
+              {text.limited(
+                confirmedBefore && `${day(confirmedBefore)} ${time(confirmedBefore)}`,
+                boughtBefore,
+              )}
+            </p>
+          )}
           <ReleaseStatus event={event} wine={wine} reload={loaded.reload} />
-          {results.data && <Aftermath event={event} data={results.data} />}
+          {results.data && later && later !== "failed" && (
+            <later.Aftermath event={event} data={results.data} />
+          )}
           <section class="stack" aria-labelledby="about">
             <h2 id="about">{messages.wine.about}</h2>
             {descriptionOf(wine) && <p>{descriptionOf(wine)}</p>}

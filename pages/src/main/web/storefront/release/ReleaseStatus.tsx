@@ -16,6 +16,7 @@ import { calendarEntry } from "./calendarEntry";
 import { openingOf } from "./openingOf";
 import { useEntry } from "./useEntry";
 import { Wish } from "./Wish";
+import { announcedHash, lotterySeconds } from "./lottery";
 
 type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
 
@@ -55,13 +56,27 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   if (entry?.outcome === "WAITING") {
     return <InQueue event={event} position={entry.position} reload={reload} />;
   }
-  if ((event.status === "SCHEDULED" || opensAt !== event.startsAt) && secondsLeft > 0) {
+  const isEarly = (event.status === "SCHEDULED" || opensAt !== event.startsAt) && secondsLeft > 0;
+  if (isEarly && secondsLeft > lotterySeconds(event) && entry?.outcome !== "IN_LOTTERY") {
     return <Before event={{ ...event, startsAt: opensAt }} seconds={secondsLeft} />;
   }
   if (event.status === "PAUSED") return <UnderWay {...text.paused} />;
 
+  if (entry?.outcome === "IN_LOTTERY") return <InLottery drawAt={entry.drawAt} />;
   const take = () => (isLoggedIn() ? void enter() : logInFirst());
-  if (event.status === "SOLD_OUT" || isJustSoldOut) {
+  if (isEarly && lotterySeconds(event) > 1) {
+    return (
+      <StatusPanel title={text.lottery.isOpen(time(opensAt))}>
+        <Countdown seconds={secondsLeft} />
+        <Failure of={problem} />
+        <button class="button primary huge" type="button" aria-disabled={isBusy} onClick={take}>
+          {isLoggedIn() ? text.lottery.enter : messages.login.title}
+        </button>
+        <p class="soft">{text.lottery.sameChance(money(total))}</p>
+      </StatusPanel>
+    );
+  }
+  if (!isEarly && (event.status === "SOLD_OUT" || isJustSoldOut)) {
     return (
       <StatusPanel title={text.soldOut(event.quantity)} settled>
         {!isJustSoldOut && <Unpaid event={event} />}
@@ -94,6 +109,8 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
 function Before({ event, seconds }: { event: SaleEvent; seconds: number }) {
   const text = messages.release;
   const start = time(event.startsAt);
+  const lottery = lotterySeconds(event);
+  const hash = announcedHash(event);
   const isMember = isLoggedIn();
   const isUnconfirmed = member.use()?.emailConfirmed === false;
   return (
@@ -119,7 +136,28 @@ function Before({ event, seconds }: { event: SaleEvent; seconds: number }) {
           <a {...calendarEntry(event)}>{text.addToCalendar}</a>
         </li>
       </ul>
-      <p class="soft">{text.leaveOpen(start)}</p>
+      <p class="soft">
+        {lottery > 1 ? text.lottery.before(duration(lottery)) : text.leaveOpen(start)}
+      </p>
+      {hash && (
+        <details>
+          <summary>{text.lottery.fair}</summary>
+          <p>{text.lottery.hash}</p>
+          <p class="hash">
+            <code>{hash}</code>
+          </p>
+        </details>
+      )}
+    </StatusPanel>
+  );
+}
+
+function InLottery({ drawAt }: { drawAt: string }) {
+  const text = messages.release.lottery;
+  return (
+    <StatusPanel title={text.entered}>
+      <Countdown seconds={useSecondsLeft(drawAt)} />
+      <p class="soft">{text.stay(time(drawAt))}</p>
     </StatusPanel>
   );
 }

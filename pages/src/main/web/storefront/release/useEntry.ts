@@ -7,6 +7,7 @@ import { call, isLoggedIn, Refused } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { mayHavePlace, rememberPlace } from "../places";
 import { useAction } from "../../common/useAction";
+import { lotterySeconds } from "./lottery";
 
 /** The event may open up to this many milliseconds after its start. */
 const OPENS_WITHIN = 10_000;
@@ -51,8 +52,12 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
           const openings = [event, ...(event.tiers ?? [])].map((it) =>
             Date.parse("opensAt" in it ? it.opensAt : it.startsAt),
           );
-          const isOpening = openings.some((at) => Math.abs(now() - at) < OPENS_WITHIN);
+          const early = 1000 * lotterySeconds(event);
+          const isOpening = openings
+            .flatMap((at) => [at - early, at])
+            .some((at) => Math.abs(now() - at) < OPENS_WITHIN);
           if (code !== "EVENT_NOT_OPEN" || !isOpening) {
+            if (entry?.outcome === "IN_LOTTERY") setEntered(null);
             if (!isConnected()) void reloadEvent();
             throw error;
           }
@@ -62,8 +67,10 @@ export function useEntry(event: SaleEvent, reloadEvent: () => Promise<void>) {
     });
 
   useEffect(() => {
-    if (entry?.outcome !== "QUEUED") return;
-    const timer = setTimeout(enter, entry.retryAfter * 1000);
+    if (entry?.outcome !== "QUEUED" && entry?.outcome !== "IN_LOTTERY") return;
+    const wait =
+      entry.outcome === "QUEUED" ? entry.retryAfter * 1000 : Date.parse(entry.drawAt) - now();
+    const timer = setTimeout(enter, wait);
     return () => clearTimeout(timer);
   }, [entry]);
 

@@ -1,24 +1,31 @@
+import { sha256 } from "../../common/sha256";
+
 /** A line of the published log, described in `docs/admission-log.md`. */
 export type Admission = {
   number: number;
   person: string;
   units: number;
   arrivedAt: string;
+  admittedAt: string;
   previous: string;
 };
 
-type Claims = { pool: string; sub: string; number: number; arrivedAt: string };
+type End = { admitted: number; lotteryHash?: string; lotterySecret?: string; previous: string };
+
+type Claims = Omit<Admission, "person" | "previous"> & {
+  pool: string;
+  sub: string;
+  lotteryHash?: string;
+};
 
 export type Verdict =
-  | { isRight: false; because: "LOG_CHANGED" | "NOT_SIGNED" | "OTHER_EVENT" | "NOT_IN_LOG" }
+  | {
+      isRight: false;
+      because: "LOG_CHANGED" | "NOT_SIGNED" | "OTHER_EVENT" | "NOT_IN_LOG" | "OTHER_LOTTERY";
+    }
   | { isRight: true; mine: Admission; neighbours: Admission[]; admitted: number };
 
 const encoder = new TextEncoder();
-
-async function sha256(words: string) {
-  const hash = await crypto.subtle.digest("SHA-256", encoder.encode(words));
-  return Array.from(new Uint8Array(hash), (byte) => byte.toString(16).padStart(2, "0")).join("");
-}
 
 const decode = (base64url: string) =>
   Uint8Array.from(atob(base64url.replace(/-/g, "+").replace(/_/g, "/")), (letter) =>
@@ -50,30 +57,41 @@ async function isSigned([header = "", claims = "", signature = ""]: string[], ke
   );
 }
 
-/** Whether each line has the hash of the line before it, and the lines are in order of arrival. */
+/** Whether each line has the hash of the line before it, and none is missing. */
 async function isWhole(lines: string[], event: string) {
   let previous = await sha256(event);
-  let last = { number: 0, arrivedAt: "" };
-  for (const line of lines.slice(0, -1)) {
-    const admission = JSON.parse(line) as Admission;
-    const isNext =
-      admission.previous === previous &&
-      admission.number > last.number &&
-      Date.parse(admission.arrivedAt) >= (Date.parse(last.arrivedAt) || 0);
-    if (!isNext) return false;
+  for (const line of lines) {
+    if ((JSON.parse(line) as Admission | End).previous !== previous) return false;
     previous = await sha256(line);
-    last = admission;
   }
-  const end = JSON.parse(lines.at(-1)!) as { admitted: number; previous: string };
-  return end.previous === previous && end.admitted === lines.length - 1;
+  return (JSON.parse(lines.at(-1)!) as End).admitted === lines.length - 1;
 }
 
-/** Checks a receipt against the admission log of a sale event. */
+/** Text that sorts like the time. A `Date` would lose the microseconds. */
+function sortable(instant: string) {
+  const [seconds, fraction = ""] = instant.replace("Z", "").split(".");
+  return `${seconds}.${fraction.padEnd(9, "0")}`;
+}
+
+/** Whether the admissions are in the order of arrival, and those of one moment in that of their lots. */
+async function isInOrder(admissions: Admission[], secret: string | undefined) {
+  let last = { number: 0, rank: "" };
+  for (const { number, arrivedAt, person } of admissions) {
+    const rank = sortable(arrivedAt) + (secret ? await sha256(`${secret}:${person}`) : person);
+    if (number <= last.number || rank <= last.rank) return false;
+    last = { number, rank };
+  }
+  return true;
+}
+
+/** Checks a receipt against the admission log of a sale event.
+ * @param announced the hash of the lottery's secret that the event has shown */
 export async function verifyPlace(
   event: string,
   receipt: string,
   log: string,
   keys: JsonWebKey[],
+  announced: string | undefined,
 ): Promise<Verdict> {
   const parts = receipt.trim().split(".");
   const isReceipt = parts.length === 3 && (await isSigned(parts, keys).catch(() => false));
@@ -82,12 +100,20 @@ export async function verifyPlace(
   if (claims.pool !== event) return { isRight: false, because: "OTHER_EVENT" };
 
   const lines = log.trimEnd().split("\n");
-  if (!(await isWhole(lines, event))) return { isRight: false, because: "LOG_CHANGED" };
   const admissions = lines.slice(0, -1).map((line) => JSON.parse(line) as Admission);
+  const { lotteryHash, lotterySecret } = JSON.parse(lines.at(-1)!) as End;
+  if (!(await isWhole(lines, event)) || !(await isInOrder(admissions, lotterySecret))) {
+    return { isRight: false, because: "LOG_CHANGED" };
+  }
+  const revealed = lotterySecret && (await sha256(lotterySecret));
+  if ([lotteryHash, claims.lotteryHash, announced].some((hash) => hash !== revealed)) {
+    return { isRight: false, because: "OTHER_LOTTERY" };
+  }
   const place = admissions.findIndex(({ number }) => number === claims.number);
   const mine = admissions[place];
   const person = await sha256(`${event}:${claims.sub}`);
-  if (!mine || mine.person !== person || mine.arrivedAt !== claims.arrivedAt) {
+  const compared = ["units", "arrivedAt", "admittedAt"] as const;
+  if (!mine || mine.person !== person || compared.some((claim) => mine[claim] !== claims[claim])) {
     return { isRight: false, because: "NOT_IN_LOG" };
   }
   return {

@@ -6,6 +6,7 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.coupon.claim.Claim;
 import com.winemall.coupon.claim.ClaimOutcome;
 import com.winemall.coupon.claim.ClaimService;
 import com.winemall.starter.FreshIds;
@@ -126,10 +127,10 @@ public class Mall {
     /// Claims without HTTP, and repeats the claim until it is decided.
     public static ClaimOutcome decided(
             ClaimService claims, CampaignId campaign, CustomerId customer) {
-        var outcome = claims.claim(campaign, List.of(customer)).getFirst();
-        while (outcome instanceof ClaimOutcome.Again(var after)) {
+        var outcome = claims.claim(campaign, List.of(new Claim(customer, null, null))).getFirst();
+        while (outcome instanceof ClaimOutcome.Again(var after, _)) {
             LockSupport.parkNanos(after.toNanos());
-            outcome = claims.claim(campaign, List.of(customer)).getFirst();
+            outcome = claims.claim(campaign, List.of(new Claim(customer, null, null))).getFirst();
         }
         return outcome;
     }

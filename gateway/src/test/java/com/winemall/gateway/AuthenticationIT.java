@@ -39,8 +39,7 @@ class AuthenticationIT {
                 "/.well-known/jwks.json",
                 "/docs/api/order-service",
                 "/actuator/health/liveness",
-                "/actuator/health/readiness",
-                "/actuator/prometheus"
+                "/actuator/health/readiness"
             })
     void the_catalogue_is_public(String path) {
         assertThat(Client.of(port).get(path).status()).isEqualTo(200);

@@ -19,6 +19,7 @@ import org.springframework.test.context.TestConstructor.AutowireMode;
 @SpringBootTest(
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
+            "winemall.metrics.port=0",
             "winemall.cors.allowed-origins=https://shop.example,http://localhost:[*]",
             "winemall.timeouts.ordinary=1s",
             "winemall.timeouts.payment=3s",

@@ -2,10 +2,12 @@ package com.winemall.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.gateway.server.MetricsServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @GatewayTest
@@ -62,12 +64,17 @@ class HeadersIT {
     }
 
     @Test
-    void request_metrics_have_the_route_and_not_the_path() {
+    void metrics_are_not_served_on_the_public_port() {
+        assertThat(Client.of(port).get("/actuator/prometheus").status()).isEqualTo(404);
+    }
+
+    @Test
+    void request_metrics_have_the_route_and_not_the_path(@Autowired MetricsServer server) {
         Client.of(port).get("/api/products/4711");
         Client.of(port).get("/no/such/thing");
         Client.of(port).getAsCustomer("/api/orders/1/payment");
 
-        var metrics = Client.of(port).get("/actuator/prometheus").body();
+        var metrics = Client.of(server.port()).get("/actuator/prometheus").body();
 
         assertThat(metrics)
                 .containsPattern(

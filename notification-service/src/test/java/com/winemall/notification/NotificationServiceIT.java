@@ -469,7 +469,10 @@ class NotificationServiceIT {
                 new EmailConfirmationRequested(
                         customer, 1, address, previous, "en", "one-time", Instant.now());
 
-        USERS.send("same", request);
+        try (var links = TestTopic.open(Topics.USER_LINKS)) {
+            links.send("same", request);
+        }
+        // As an earlier version sends it.
         USERS.send("same", request);
 
         await().until(() -> !SES.mailsTo(address).isEmpty() && !SES.mailsTo(previous).isEmpty());
@@ -789,6 +792,9 @@ class NotificationServiceIT {
         try (var records = new BadRecords(service, admin(customer))) {
             records.assertDeadLettersOnEveryTopic(
                     Map.of(
+                            Topics.USER_LINKS.name(),
+                            new EmailConfirmationRequested(
+                                    customer, 1, address, null, "en", "one-time", DUE),
                             Topics.USER_EVENTS.name(),
                             registered("Anna", "en"),
                             Topics.ORDER_EVENTS.name(),

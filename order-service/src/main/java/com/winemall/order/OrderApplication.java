@@ -64,7 +64,9 @@ public class OrderApplication {
                             "/api/pickups")
                     .hasRole("CELLAR");
             requests.requestMatchers(HttpMethod.POST, "/api/orders/*/refunds").hasRole("SUPPORT");
-            requests.requestMatchers("/api/customers/**").hasRole("SUPPORT");
+            requests.requestMatchers(
+                            "/api/customers/**", "/api/events/*/reviews", "/api/orders/*/clearance")
+                    .hasRole("SUPPORT");
             requests.requestMatchers("/api/today").hasAnyRole("CELLAR", "SUPPORT");
             requests.requestMatchers(
                             "/api/payments/differences",

@@ -288,6 +288,8 @@ final class World {
         perhaps(20, 70, id, it -> it.extension().request());
         perhaps(25, 200, id, it -> it.fulfilment().ship(new Order.Shipment("Vine Post", "1")));
         perhaps(40, 300, id, it -> it.fulfilment().deliver());
+        perhaps(10, 200, id, it -> it.fulfilment().holdForReview());
+        perhaps(50, 300, id, it -> it.fulfilment().endReview());
         perhaps(40, 200, id, it -> it.fulfilment().ready(null, PICKUP_CODE));
         perhaps(
                 60,

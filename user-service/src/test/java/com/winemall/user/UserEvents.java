@@ -13,7 +13,6 @@ import com.winemall.contracts.user.UserEvent.StaffInvited;
 import com.winemall.test.TestTopic;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -21,7 +20,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// Reads the events about members that are published from now on.
 public final class UserEvents implements AutoCloseable {
 
+    private static final long MARK = Long.MAX_VALUE;
+
     private final TestTopic<UserEvent> topic = TestTopic.open(Topics.USER_EVENTS);
+    private final TestTopic<UserEvent.LinkRequest> links = TestTopic.open(Topics.USER_LINKS);
     private final JdbcClient jdbc;
 
     public UserEvents(JdbcClient jdbc) {
@@ -31,45 +33,46 @@ public final class UserEvents implements AutoCloseable {
     /// The changes of a member, in order. Waits until the outbox is empty, and until an event sent
     /// afterwards to the same partition has arrived.
     public List<UserEvent> about(String id) {
-        return all(id).stream().filter(event -> !isRequest(event)).toList();
+        var mark =
+                new CustomerBecameVip(
+                        customer(id), MARK, new OrderId(UUID.randomUUID()), Instant.EPOCH);
+        return upTo(mark, topic);
     }
 
     /// The tokens of the links for which mails were requested, oldest first.
     public List<String> tokens(String id) {
-        return all(id).stream()
+        return requests(id).stream()
                 .map(event ->
                         switch (event) {
                             case EmailConfirmationRequested request -> request.token();
                             case PasswordResetRequested request -> request.token();
                             case StaffInvited request -> request.token();
-                            default -> null;
                         })
-                .filter(Objects::nonNull)
                 .toList();
     }
 
-    public List<UserEvent> requests(String id) {
-        return all(id).stream().filter(UserEvents::isRequest).toList();
+    public List<UserEvent.LinkRequest> requests(String id) {
+        return upTo(
+                new StaffInvited(
+                        customer(id),
+                        MARK,
+                        "mark@example.test",
+                        "en",
+                        UUID.randomUUID().toString(),
+                        Instant.EPOCH),
+                links);
     }
 
-    private static boolean isRequest(UserEvent event) {
-        return event instanceof EmailConfirmationRequested
-                || event instanceof PasswordResetRequested
-                || event instanceof StaffInvited;
+    private static CustomerId customer(String id) {
+        return new CustomerId(UUID.fromString(id));
     }
 
-    private List<UserEvent> all(String id) {
-        await().until(() -> waiting(id) == 0);
-        var mark =
-                new CustomerBecameVip(
-                        new CustomerId(UUID.fromString(id)),
-                        Long.MAX_VALUE,
-                        new OrderId(UUID.randomUUID()),
-                        Instant.EPOCH);
-        topic.send(mark);
-        topic.await(mark::equals);
-        return topic.messages().stream()
-                .filter(event -> event.key().equals(id) && event.version() != Long.MAX_VALUE)
+    private <E extends UserEvent> List<E> upTo(E mark, TestTopic<E> of) {
+        await().until(() -> waiting(mark.key()) == 0);
+        of.send(mark);
+        of.await(mark::equals);
+        return of.messages().stream()
+                .filter(event -> event.key().equals(mark.key()) && event.version() != MARK)
                 .toList();
     }
 
@@ -89,5 +92,6 @@ public final class UserEvents implements AutoCloseable {
     @Override
     public void close() {
         topic.close();
+        links.close();
     }
 }

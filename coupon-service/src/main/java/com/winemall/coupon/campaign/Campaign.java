@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param remaining coupons that a new customer could get at once
 /// @param waiting customers in the queue
 /// @param closedAt when an operator ended it, if one did
+/// @param lotteryHash of the secret that orders the claims of the last second before `validFrom`
 public record Campaign(
         CampaignId id,
         String name,
@@ -22,13 +23,30 @@ public record Campaign(
         @Nullable Instant validFrom,
         Instant validUntil,
         Instant createdAt,
-        @Nullable Instant closedAt) {
+        @Nullable Instant closedAt,
+        @Nullable String lotteryHash) {
 
     /// For one issue.
     public static final int QUANTITY_MAX = 1_000_000;
 
     /// For all issues of a campaign together.
     public static final int TOTAL_MAX = 10_000_000;
+
+    Campaign withLotteryHash(String hash) {
+        return new Campaign(
+                id,
+                name,
+                discount,
+                minimumSubtotal,
+                quantity,
+                remaining,
+                waiting,
+                validFrom,
+                validUntil,
+                createdAt,
+                closedAt,
+                hash);
+    }
 
     /// When its first coupon could be claimed.
     public Instant opensAt() {

@@ -10,9 +10,11 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -56,6 +58,7 @@ class CampaignController {
         this.clock = clock;
     }
 
+    @Operation(summary = "Create a coupon campaign")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -72,8 +75,7 @@ class CampaignController {
         if (!problems.isEmpty()) {
             throw ProblemException.invalid(problems);
         }
-        var campaign = wanted.campaign(new CampaignId(ids.next()), now);
-        campaigns.add(campaign);
+        var campaign = campaigns.add(wanted.campaign(new CampaignId(ids.next()), now));
         log.atInfo()
                 .addKeyValue("campaignId", campaign.id())
                 .addKeyValue("quantity", campaign.quantity())
@@ -84,6 +86,7 @@ class CampaignController {
     }
 
     /// Resumes claims. A campaign pauses by itself when the counts in Redis and PostgreSQL differ.
+    @Operation(summary = "Resume a campaign that has paused")
     @PostMapping("/{campaignId}/resume")
     Campaign resume(@PathVariable UUID campaignId, Caller caller) {
         var campaign = one(campaignId);
@@ -97,6 +100,7 @@ class CampaignController {
 
     /// For a campaign that was leaked or has a mistyped discount. An order that uses a coupon at
     /// this moment keeps its discount; if it ends unpaid, the revoked coupon stays invalid.
+    @Operation(summary = "End a coupon campaign")
     @PostMapping("/{campaignId}/close")
     Campaign close(
             @PathVariable UUID campaignId, @Valid @RequestBody CloseCampaign body, Caller caller) {
@@ -114,6 +118,7 @@ class CampaignController {
     }
 
     /// 202, because the queue is served afterwards.
+    @Operation(summary = "Add coupons to a campaign")
     @PostMapping("/{campaignId}/issues")
     @TakesIdempotencyKey
     @ApiResponse(
@@ -145,11 +150,15 @@ class CampaignController {
                 "A campaign has at most " + Campaign.TOTAL_MAX + " coupons");
     }
 
+    @Operation(summary = "List the coupon campaigns")
+    @SecurityRequirements
     @GetMapping
     PageOf<Campaign> list(@Valid Paging paging) {
         return campaigns.page(paging);
     }
 
+    @Operation(summary = "Get a coupon campaign")
+    @SecurityRequirements
     @GetMapping("/{campaignId}")
     Campaign one(@PathVariable UUID campaignId) {
         return campaigns

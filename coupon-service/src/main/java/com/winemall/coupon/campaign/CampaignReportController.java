@@ -11,9 +11,11 @@ import com.winemall.firstcome.PoolView;
 import com.winemall.firstcome.Pools;
 import com.winemall.firstcome.Statistics;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
@@ -48,11 +50,14 @@ class CampaignReportController {
         this.receipts = receipts;
     }
 
+    @Operation(summary = "Get the statistics of a campaign")
+    @SecurityRequirements
     @GetMapping("/{campaignId}/statistics")
     PoolStatistics statistics(@PathVariable UUID campaignId) {
         return statistics.of(pool(campaignId).poolId());
     }
 
+    @Operation(summary = "Compare a campaign in Redis and in the database")
     @GetMapping("/{campaignId}/audit")
     PoolAudit audit(@PathVariable UUID campaignId) {
         return audits.audit(campaignId)
@@ -60,6 +65,7 @@ class CampaignReportController {
     }
 
     /// Available once the last admission is written: an unfinished log proves nothing.
+    @Operation(summary = "Download the admission log of a campaign")
     @GetMapping("/{campaignId}/admissions")
     @ApiResponse(
             responseCode = "200",
@@ -79,6 +85,8 @@ class CampaignReportController {
     }
 
     /// The public keys that verify receipts, as a JWK set.
+    @Operation(summary = "Get the public keys of the receipts of claims")
+    @SecurityRequirements
     @GetMapping("/receipt-keys")
     Map<String, Object> receiptKeys() {
         return receipts.publicKeys();

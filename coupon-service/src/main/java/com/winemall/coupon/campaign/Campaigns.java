@@ -7,6 +7,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.firstcome.Lotteries;
 import com.winemall.firstcome.PoolTerms;
 import com.winemall.firstcome.Pools;
 import com.winemall.starter.web.PageOf;
@@ -32,16 +33,20 @@ public class Campaigns {
 
     private final JdbcClient jdbc;
     private final Pools pools;
+    private final Lotteries lotteries;
     private final Clock clock;
 
-    Campaigns(JdbcClient jdbc, Pools pools, Clock clock) {
+    Campaigns(JdbcClient jdbc, Pools pools, Lotteries lotteries, Clock clock) {
+        this.lotteries = lotteries;
         this.jdbc = jdbc;
         this.pools = pools;
         this.clock = clock;
     }
 
     /// Call in a transaction.
-    void add(Campaign campaign) {
+    ///
+    /// @return the campaign with its lottery
+    Campaign add(Campaign campaign) {
         jdbc.sql(
                         """
                         insert into campaign (id, name, discount_type, discount_value, discount_max,
@@ -61,6 +66,7 @@ public class Campaigns {
                 .param("createdAt", utc(campaign.createdAt()))
                 .param("issued", campaign.quantity())
                 .update();
+        var lottery = lotteries.create(campaign.id().value());
         pools.open(
                 new PoolTerms(
                         campaign.id().value(),
@@ -70,6 +76,7 @@ public class Campaigns {
                         NO_WAITING_ROOM,
                         Objects.requireNonNullElse(campaign.validFrom(), Instant.EPOCH),
                         campaign.validUntil()));
+        return campaign.withLotteryHash(lottery.hash());
     }
 
     /// Adds coupons. The queue is served first, in order. Call in a transaction.
@@ -185,7 +192,8 @@ public class Campaigns {
                             terms.validity().from(),
                             terms.validity().until(),
                             instant(row, "created_at"),
-                            instantOrNull(row, "closed_at"));
+                            instantOrNull(row, "closed_at"),
+                            lotteries.hashOf(id));
                 })
                 .list();
     }

@@ -1,7 +1,6 @@
 package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.campaign.Campaigns;
 import com.winemall.firstcome.BatchedEntry;
@@ -17,6 +16,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.AccountPeriod;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// The checks and the responses of a claim, whether it arrives alone or in a batch.
 @Component
-class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
+class CampaignClaims implements EntryApi<Claim> {
 
     /// How long a single request repeats a claim that depends on a write or a rebuild in progress.
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -60,9 +60,6 @@ class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
         this.transaction = transaction;
     }
 
-    /// @param key null if the request has no `Idempotency-Key`
-    record Claim(CustomerId customerId, @Nullable IdempotencyKey key) {}
-
     @Override
     public String path(UUID poolId) {
         return pathOf(new CampaignId(poolId));
@@ -78,13 +75,17 @@ class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
                 entry.key() == null
                         ? null
                         : new IdempotencyKey(caller.id().toString(), entry.key());
-        return Optional.of(check(caller, new CampaignId(entry.poolId()), key));
+        return Optional.of(check(caller, new CampaignId(entry.poolId()), key, entry.arrivedAt()));
     }
 
     /// Reads the campaign only for the few customers who have several accounts.
     ///
     /// @throws ProblemException if the customer may not claim a coupon of this campaign
-    Claim check(Caller caller, CampaignId campaignId, @Nullable IdempotencyKey key) {
+    Claim check(
+            Caller caller,
+            CampaignId campaignId,
+            @Nullable IdempotencyKey key,
+            @Nullable Instant arrivedAt) {
         age.requireForCatalogue(caller);
         caller.requireConfirmedEmail();
         if (!caller.period().equals(AccountPeriod.UNLIMITED)
@@ -95,7 +96,7 @@ class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
             throw new ProblemException(
                     CouponApiProblem.INELIGIBLE, "Another account of yours can claim it");
         }
-        return new Claim(caller.id(), key);
+        return new Claim(caller.id(), key, arrivedAt);
     }
 
     /// Waits until the claim is decided.
@@ -108,7 +109,7 @@ class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
                 case Decision.Answer(var response) -> {
                     return response.get();
                 }
-                case Decision.Again(var after) -> LockSupport.parkNanos(after.toNanos());
+                case Decision.Again(var after, _) -> LockSupport.parkNanos(after.toNanos());
             }
         }
         throw unavailable();
@@ -124,12 +125,8 @@ class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
         Map<@Nullable IdempotencyKey, StoredAnswer> earlier = new HashMap<>();
         answers.findAll(all.stream().flatMap(claim -> Stream.ofNullable(claim.key())).toList())
                 .forEach(answer -> earlier.put(answer.key(), answer));
-        var customers =
-                all.stream()
-                        .filter(it -> !earlier.containsKey(it.key()))
-                        .map(Claim::customerId)
-                        .toList();
-        var outcomes = claims.claim(campaignId, customers).iterator();
+        var fresh = all.stream().filter(it -> !earlier.containsKey(it.key())).toList();
+        var outcomes = claims.claim(campaignId, fresh).iterator();
 
         List<Decision> decisions = new ArrayList<>();
         List<StoredAnswer> stored = new ArrayList<>();
@@ -146,8 +143,8 @@ class CampaignClaims implements EntryApi<CampaignClaims.Claim> {
                                 claim.key(), fingerprint, response(campaignId, outcome)));
             }
             decisions.add(
-                    outcome instanceof ClaimOutcome.Again(var after)
-                            ? new Decision.Again(after)
+                    outcome instanceof ClaimOutcome.Again(var after, var keepsPlace)
+                            ? new Decision.Again(after, keepsPlace)
                             : new Decision.Answer(() -> response(campaignId, outcome)));
         }
         if (!stored.isEmpty()) {

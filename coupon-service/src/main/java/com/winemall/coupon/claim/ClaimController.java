@@ -6,6 +6,7 @@ import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -36,6 +37,7 @@ class ClaimController {
         this.idempotency = idempotency;
     }
 
+    @Operation(summary = "Claim a coupon, or a place in the queue for one")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -54,9 +56,10 @@ class ClaimController {
             @PathVariable UUID campaignId, Caller caller, HttpServletRequest request) {
         var campaign = new CampaignId(campaignId);
         var key = idempotency.keyOf(caller, request);
-        return claiming.claim(campaign, claiming.check(caller, campaign, key));
+        return claiming.claim(campaign, claiming.check(caller, campaign, key, null));
     }
 
+    @Operation(summary = "Get the customer's claim")
     @GetMapping("/me")
     ResponseEntity<ClaimResponse> mine(@PathVariable UUID campaignId, Caller caller) {
         var campaign = new CampaignId(campaignId);
@@ -66,6 +69,7 @@ class ClaimController {
     }
 
     /// Leaves the queue.
+    @Operation(summary = "Leave the queue of a campaign")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(@PathVariable UUID campaignId, Caller caller) {
@@ -80,6 +84,7 @@ class ClaimController {
     }
 
     /// Not part of the claim's response, which is always the same: each signature is different.
+    @Operation(summary = "Get the signed receipt of the customer's claim")
     @GetMapping("/me/receipt")
     Receipt receipt(@PathVariable UUID campaignId, Caller caller) {
         return claims.receipt(new CampaignId(campaignId), caller.id())

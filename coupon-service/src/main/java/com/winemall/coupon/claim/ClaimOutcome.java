@@ -14,7 +14,9 @@ public sealed interface ClaimOutcome {
     record NotOpen() implements ClaimOutcome {}
 
     /// The claim is not decided yet, and has to be repeated after this time.
-    record Again(Duration after) implements ClaimOutcome {}
+    ///
+    /// @param keepsPlace see [com.winemall.firstcome.Attempt.Again]
+    record Again(Duration after, boolean keepsPlace) implements ClaimOutcome {}
 
     /// Try again in a moment.
     record Unavailable() implements ClaimOutcome {}

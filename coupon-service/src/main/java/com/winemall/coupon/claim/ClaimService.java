@@ -11,6 +11,7 @@ import com.winemall.firstcome.AdmissionStatus;
 import com.winemall.firstcome.Arrival;
 import com.winemall.firstcome.Attempt;
 import com.winemall.firstcome.LeaveResult;
+import com.winemall.firstcome.Lottery;
 import com.winemall.starter.FreshIds;
 import java.time.Duration;
 import java.util.List;
@@ -45,24 +46,34 @@ public class ClaimService {
         this.ids = ids;
     }
 
-    /// Decides about the claims of these customers in their order, and returns when they are
-    /// committed.
+    /// Decides about these claims in their order, and returns when they are committed.
     ///
-    /// @return one for each customer
-    public List<ClaimOutcome> claim(CampaignId campaignId, List<CustomerId> customers) {
+    /// @return one for each claim
+    public List<ClaimOutcome> claim(CampaignId campaignId, List<Claim> claims) {
         var arrivals =
-                customers.stream()
-                        .map(customer ->
-                                new Arrival(customer.value(), ids.next(), null, 1, null, null))
+                claims.stream()
+                        .map(claim ->
+                                new Arrival(
+                                        claim.customerId().value(),
+                                        ids.next(),
+                                        null,
+                                        1,
+                                        null,
+                                        null,
+                                        claim.arrivedAt(),
+                                        Lottery.WINDOW_MIN))
                         .toList();
         var attempts = admissions.attempt(campaignId.value(), arrivals).iterator();
-        return customers.stream()
+        return claims.stream()
+                .map(Claim::customerId)
                 .map(customer ->
                         switch (attempts.next()) {
-                            case Attempt.Again(var after) -> new ClaimOutcome.Again(after);
+                            case Attempt.Again(var after, var keepsPlace) ->
+                                    new ClaimOutcome.Again(after, keepsPlace);
                             case Attempt.Decided(var result) ->
                                     outcome(campaignId, customer, result)
-                                            .orElseGet(() -> new ClaimOutcome.Again(RELEASE_DELAY));
+                                            .orElseGet(() ->
+                                                    new ClaimOutcome.Again(RELEASE_DELAY, true));
                         })
                 .toList();
     }
@@ -86,6 +97,7 @@ public class ClaimService {
                     AdmissionResult.TooMany _,
                     AdmissionResult.KeyReused _,
                     AdmissionResult.InWaitingRoom _,
+                    AdmissionResult.InLottery _,
                     AdmissionResult.UnknownTicket _ ->
                     throw new IllegalStateException(
                             "unexpected admission result for campaign " + campaignId);
@@ -99,7 +111,8 @@ public class ClaimService {
             case AdmissionResult.Waiting(long position, _) ->
                     Optional.of(new Claimed(ClaimResponse.waiting(position), true));
             case AdmissionStatus.NotEntered _ -> unlessUnknown(campaignId);
-            case AdmissionResult.NotReady _ -> Optional.of(undecided(campaignId));
+            case AdmissionResult.NotReady _, AdmissionResult.InLottery _ ->
+                    Optional.of(undecided(campaignId));
             case AdmissionResult.InWaitingRoom _ ->
                     throw new IllegalStateException(
                             "unexpected claim status for campaign " + campaignId);

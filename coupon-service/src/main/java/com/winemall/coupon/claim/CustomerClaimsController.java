@@ -2,6 +2,7 @@ package com.winemall.coupon.claim;
 
 import static com.winemall.starter.jdbc.Rows.instant;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -22,6 +23,7 @@ class CustomerClaimsController {
     }
 
     /// The newest 20.
+    @Operation(summary = "List a customer's coupons and places in their queues")
     @GetMapping("/api/customers/{id}/claims")
     List<CustomerClaim> list(@PathVariable UUID id) {
         return jdbc.sql(

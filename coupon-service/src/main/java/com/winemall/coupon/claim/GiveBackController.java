@@ -10,6 +10,7 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.List;
@@ -51,6 +52,7 @@ class GiveBackController {
         this.clock = clock;
     }
 
+    @Operation(summary = "Give a coupon back")
     @DeleteMapping("/api/coupons/{code}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void giveBack(@PathVariable String code, Caller caller, HttpServletRequest request) {

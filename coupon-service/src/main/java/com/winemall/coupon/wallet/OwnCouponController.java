@@ -9,6 +9,7 @@ import com.winemall.coupon.code.Code;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -30,6 +31,7 @@ class OwnCouponController {
     }
 
     /// Newest first, including used and expired ones.
+    @Operation(summary = "List the customer's coupons")
     @GetMapping("/api/coupons")
     PageOf<OwnCoupon> own(Caller caller, @Valid Paging paging) {
         var content =

@@ -59,9 +59,15 @@ class CampaignIT {
                         """
                         {"id":"%s","name":"봄 와인","discount":{"type":"PERCENT","value":15,"max":5000},\
                         "minimumSubtotal":30000,"quantity":1000000,"remaining":1000000,"waiting":0,\
-                        "validFrom":"%s","validUntil":"%s","createdAt":"%s"}\
+                        "validFrom":"%s","validUntil":"%s","createdAt":"%s","lotteryHash":"%s"}\
                         """
-                                .formatted(id, from, until, clock.instant()));
+                                .formatted(
+                                        id,
+                                        from,
+                                        until,
+                                        clock.instant(),
+                                        created.text("lotteryHash")));
+        assertThat(created.text("lotteryHash")).hasSize(64);
         assertThat(mall.api().get(CAMPAIGNS + "/" + id).body()).isEqualTo(created.body());
     }
 

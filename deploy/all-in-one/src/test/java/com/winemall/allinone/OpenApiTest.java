@@ -6,6 +6,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.winemall.starter.web.OpenApiAutoConfiguration;
+import com.winemall.test.CallRoles;
+import com.winemall.user.member.ConstraintSchemas;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
@@ -15,9 +17,12 @@ import io.swagger.v3.oas.models.media.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -72,6 +77,7 @@ class OpenApiTest {
                 .withPropertyValues("springdoc.writer-with-order-by-keys=true")
                 .withInitializer(OpenApiTest::addControllers)
                 .withBean(NameRecorder.class)
+                .withBean(ConstraintSchemas.class)
                 .run(context ->
                         yaml =
                                 MockMvcBuilders.webAppContextSetup(context)
@@ -137,6 +143,45 @@ class OpenApiTest {
                 .filteredOn(operation -> operation.path("parameters").findValue("$ref") != null)
                 .extracting(operation -> operation.get("operationId"))
                 .isEmpty();
+    }
+
+    @Test
+    void every_operation_has_a_summary() throws IOException {
+        assertThat(operations())
+                .filteredOn(operation -> !operation.has("summary"))
+                .extracting(operation -> operation.get("operationId"))
+                .as("give them an @Operation(summary = …)")
+                .isEmpty();
+    }
+
+    /// The gateway answers `/api/shop` itself, to all visitors.
+    @Test
+    void exactly_the_calls_that_need_no_token_are_marked_as_public() throws IOException {
+        List<String> marked = new ArrayList<>();
+        Yaml31.mapper()
+                .readTree(yaml)
+                .get("paths")
+                .forEachEntry((path, methods) ->
+                        methods.forEachEntry((method, operation) -> {
+                            if (operation.has("security") && !path.startsWith("/api/shop")) {
+                                marked.add(
+                                        method.toUpperCase(Locale.ROOT)
+                                                + " "
+                                                + path
+                                                + ": "
+                                                + CallRoles.ANYONE);
+                            }
+                        }));
+
+        assertThat(marked)
+                .as("a public call has an empty @SecurityRequirements")
+                .containsExactlyInAnyOrderElementsOf(
+                        CallRoles.lines().stream()
+                                .filter(line ->
+                                        line.matches(
+                                                "\\w+ /(api|\\.well-known)/.*: "
+                                                        + CallRoles.ANYONE))
+                                .toList());
     }
 
     private static Stream<JsonNode> operations() throws IOException {

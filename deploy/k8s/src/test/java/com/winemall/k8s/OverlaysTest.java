@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OverlaysTest {
 
@@ -44,6 +48,38 @@ class OverlaysTest {
 
         assertThat(rendered.all())
                 .containsExactlyInAnyOrderElementsOf(Checks.rendered(overlay).all());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"storefront", "console", "payment"})
+    void the_public_route_leads_to_all_pages_and_to_what_they_load(String application)
+            throws IOException {
+        var pages =
+                new ObjectMapper()
+                        .readTree(
+                                Shop.read(
+                                        Project.ROOT.resolve(
+                                                "pages/src/main/web/"
+                                                        + application
+                                                        + "/paths.json")));
+        var prefixes =
+                Checks.rendered("production")
+                        .the("HTTPRoute", "shop")
+                        .at("/spec/rules")
+                        .findValues("path")
+                        .stream()
+                        .filter(match -> match.path("type").asText().equals("PathPrefix"))
+                        .map(match -> match.path("value").asText())
+                        .toList();
+
+        var paths =
+                Stream.concat(
+                        pages.valueStream().map(JsonNode::asText),
+                        Stream.of("/assets/any.js", "/api/shop", "/sitemap.xml"));
+
+        assertThat(paths)
+                .isNotEmpty()
+                .allMatch(path -> prefixes.stream().anyMatch(path::startsWith));
     }
 
     /// The gateway is ready without the services, so its probes would pass a broken release.

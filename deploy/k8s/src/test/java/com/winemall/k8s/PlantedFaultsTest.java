@@ -77,7 +77,7 @@ class PlantedFaultsTest {
                         "separate",
                         it -> {
                             container(it, "Deployment", "gateway", "/ports/0")
-                                    .put("containerPort", 8088);
+                                    .put("containerPort", 8089);
                             it.remove(it.the("NetworkPolicy", "from-outside"));
                             ((ArrayNode) it.the("NetworkPolicy", "outside").at("/spec/egress"))
                                     .removeAll();
@@ -117,15 +117,11 @@ class PlantedFaultsTest {
                 fault(
                         "a monitor of no port",
                         "production",
-                        it -> {
-                            it.the("PodMonitor", "services")
-                                    .object("/spec/selector/matchLabels")
-                                    .put("app.kubernetes.io/name", "gateway");
-                            it.the("PodMonitor", "services")
-                                    .object("/spec/podMetricsEndpoints/0")
-                                    .put("port", "management");
-                        },
-                        "PodMonitor/services looks at port management of Deployment/gateway, where nothing listens"),
+                        it ->
+                                it.the("PodMonitor", "gateway")
+                                        .object("/spec/podMetricsEndpoints/0")
+                                        .put("port", "management"),
+                        "PodMonitor/gateway looks at port management of Deployment/gateway, where nothing listens"),
                 // References
                 fault(
                         "a missing Secret",

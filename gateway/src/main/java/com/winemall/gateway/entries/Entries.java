@@ -7,6 +7,7 @@ import com.winemall.gateway.problem.GatewayProblem;
 import com.winemall.gateway.problem.ProblemWriter;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import java.time.Clock;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -31,12 +32,12 @@ public class Entries {
     private final ProblemWriter problems;
     private final Load load;
 
-    Entries(EntryBatches batches, ProblemWriter problems, Load load) {
+    Entries(EntryBatches batches, ProblemWriter problems, Load load, Clock clock) {
         this.batches = batches;
         this.problems = problems;
         this.load = load;
         for (var kind : PoolKind.values()) {
-            queues.put(kind, new EntryQueue(kind, batches));
+            queues.put(kind, new EntryQueue(kind, batches, clock));
         }
     }
 

@@ -19,7 +19,7 @@ record Entry(
         @Nullable String ticket) {
 
     private static final int QUANTITY_MAX = 9_999;
-    private static final int FIELD_NAMES_BYTES = 128;
+    private static final int FIELD_NAMES_BYTES = 176;
     private static final Pattern HEADER = Pattern.compile("[\\w.:-]{1,128}");
     private static final Pattern SEGMENT = Pattern.compile("[\\w-]{1,36}");
     private static final Pattern ID =

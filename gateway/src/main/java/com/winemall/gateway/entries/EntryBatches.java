@@ -1,5 +1,6 @@
 package com.winemall.gateway.entries;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.gateway.authentication.Identities;
 import com.winemall.gateway.authentication.Identity;
 import com.winemall.gateway.entries.EntryQueue.Waiting;
@@ -9,6 +10,7 @@ import com.winemall.gateway.ratelimit.RateLimiter.Client;
 import com.winemall.gateway.ratelimit.RateLimiter.Permit;
 import com.winemall.gateway.routing.ServiceCalls;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -48,7 +50,10 @@ class EntryBatches {
         check(batch, outcomes);
         var permitted = batch.stream().filter(it -> !outcomes.containsKey(it.place())).toList();
         if (!permitted.isEmpty()) {
-            var entries = permitted.stream().map(it -> it.entry().orElseThrow()).toList();
+            var entries =
+                    permitted.stream()
+                            .map(it -> new Arrived(it.entry().orElseThrow(), it.arrivedAt()))
+                            .toList();
             var replies = call(kind, entries).iterator();
             permitted.forEach(it -> outcomes.put(it.place(), replies.next().outcome()));
         }
@@ -97,7 +102,7 @@ class EntryBatches {
                 .orElseGet(Identity.Anonymous::new);
     }
 
-    private List<Reply> call(PoolKind kind, List<Entry> entries) {
+    private List<Reply> call(PoolKind kind, List<Arrived> entries) {
         var batch = json.writeValueAsBytes(Map.of("entries", entries));
         var response =
                 Objects.requireNonNull(
@@ -108,7 +113,7 @@ class EntryBatches {
         // An older version of the service does not know this path.
         return response.isOk()
                 ? json.readValue(response.body(), Replies.class).replies()
-                : Collections.nCopies(entries.size(), new Reply(null, null));
+                : Collections.nCopies(entries.size(), new Reply(null, null, null));
     }
 
     /// Sends the entry of a connected page as the request that it stands for.
@@ -130,10 +135,15 @@ class EntryBatches {
                         new Outcome.Answered(new EntryResponse(it.status(), Map.of(), it.body())));
     }
 
+    private record Arrived(@JsonUnwrapped Entry entry, Instant arrivedAt) {}
+
     private record Replies(List<Reply> replies) {}
 
     /// @param againAfter in milliseconds
-    private record Reply(@Nullable EntryResponse response, @Nullable Long againAfter) {
+    private record Reply(
+            @Nullable EntryResponse response,
+            @Nullable Long againAfter,
+            @Nullable Boolean keepsPlace) {
 
         Outcome outcome() {
             if (response != null) {
@@ -141,7 +151,8 @@ class EntryBatches {
             }
             return againAfter == null
                     ? new Outcome.Alone(true)
-                    : new Outcome.Again(Duration.ofMillis(againAfter));
+                    : new Outcome.Again(
+                            Duration.ofMillis(againAfter), !Boolean.FALSE.equals(keepsPlace));
         }
     }
 }

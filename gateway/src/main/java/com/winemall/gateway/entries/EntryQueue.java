@@ -1,7 +1,9 @@
 package com.winemall.gateway.entries;
 
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,13 +45,15 @@ final class EntryQueue {
 
     private final BlockingQueue<Waiting> queue =
             new PriorityBlockingQueue<>(BATCH_MAX, Comparator.comparingLong(Waiting::place));
-    private final AtomicLong places = new AtomicLong();
+    private long places;
     private final Thread sender =
             Thread.ofPlatform().name("entries").daemon().unstarted(this::sendAll);
     private final PoolKind kind;
     private final EntryBatches batches;
+    private final Clock clock;
 
-    EntryQueue(PoolKind kind, EntryBatches batches) {
+    EntryQueue(PoolKind kind, EntryBatches batches, Clock clock) {
+        this.clock = clock;
         this.kind = kind;
         this.batches = batches;
     }
@@ -61,8 +64,17 @@ final class EntryQueue {
             return CompletableFuture.completedFuture(Outcome.unavailable());
         }
         var outcome = new CompletableFuture<Outcome>();
-        queue.add(new Waiting(places.incrementAndGet(), from, entry, null, outcome));
+        arrive(from, entry, null, outcome);
         return outcome;
+    }
+
+    /// Synchronized, so that places and times are in the same order.
+    private synchronized void arrive(
+            Sender from,
+            Optional<Entry> entry,
+            @Nullable Long repeatedSinceNanos,
+            CompletableFuture<Outcome> outcome) {
+        queue.add(new Waiting(++places, clock.instant(), from, entry, repeatedSinceNanos, outcome));
     }
 
     void start() {
@@ -128,31 +140,42 @@ final class EntryQueue {
     }
 
     private void finish(Waiting waiting, Outcome outcome) {
-        if (!(outcome instanceof Outcome.Again(var after))) {
+        if (!(outcome instanceof Outcome.Again(var after, var keepsPlace))) {
             waiting.outcome().complete(outcome);
             return;
         }
         long now = System.nanoTime();
         long since = Objects.requireNonNullElse(waiting.repeatedSinceNanos(), now);
-        if (now - since > REPEATED_FOR.toNanos()) {
+        if (keepsPlace && now - since > REPEATED_FOR.toNanos()) {
             waiting.outcome().complete(Outcome.unavailable());
         } else {
             CompletableFuture.delayedExecutor(
                             after.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(() -> queue.add(waiting.repeated(since)));
+                    .execute(() -> {
+                        if (keepsPlace) {
+                            queue.add(waiting.repeated(since));
+                        } else {
+                            arrive(
+                                    waiting.from(),
+                                    waiting.entry(),
+                                    System.nanoTime(),
+                                    waiting.outcome());
+                        }
+                    });
         }
     }
 
     /// @param repeatedSinceNanos null while the entry has not been sent
     record Waiting(
             long place,
+            Instant arrivedAt,
             Sender from,
             Optional<Entry> entry,
             @Nullable Long repeatedSinceNanos,
             CompletableFuture<Outcome> outcome) {
 
         Waiting repeated(long sinceNanos) {
-            return new Waiting(place, from, entry, sinceNanos, outcome);
+            return new Waiting(place, arrivedAt, from, entry, sinceNanos, outcome);
         }
     }
 }

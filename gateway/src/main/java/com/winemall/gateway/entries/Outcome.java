@@ -22,8 +22,12 @@ sealed interface Outcome {
     /// @param hasPermit whether the rate limits have counted it
     record Alone(boolean hasPermit) implements Outcome {}
 
-    /// The entry is sent again, and keeps its place.
-    record Again(Duration after) implements Outcome {}
+    /// The entry is sent again.
+    ///
+    /// @param keepsPlace false if it has its lot in a lottery, and asks for the result. It then
+    ///   counts as a new arrival, so that the draw does not begin before the entries that are still
+    ///   waiting take part.
+    record Again(Duration after, boolean keepsPlace) implements Outcome {}
 
     static Refused unavailable() {
         return new Refused(

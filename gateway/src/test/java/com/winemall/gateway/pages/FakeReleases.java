@@ -45,6 +45,7 @@ final class FakeReleases {
 
     private static final ECKey KEY = newKey();
     private static final int LOG_LINES = 40;
+    private static final String SECRET = "the secret of the lottery";
 
     final Map<String, Map<String, Object>> events = new ConcurrentHashMap<>();
 
@@ -95,6 +96,7 @@ final class FakeReleases {
                         "waitingLine",
                         true));
         event.put("waiting", 0);
+        event.put("lotteryHash", sha256(SECRET));
         event.put("now", Instant.now().toString());
         event.put("status", startsIn.isNegative() ? "OPEN" : "SCHEDULED");
         events.put(id, event);
@@ -138,6 +140,11 @@ final class FakeReleases {
         var id = request.pathVariable("id");
         var event = events.get(id);
         if (Instant.now().isBefore(Instant.parse(text(event, "startsAt")))) {
+            if (event.containsKey("safeguards")) {
+                var entry = Map.of("outcome", "IN_LOTTERY", "drawAt", event.get("startsAt"));
+                entries.put(id, entry);
+                return ServerResponse.accepted().bodyValue(entry);
+            }
             return problem(HttpStatus.CONFLICT, "EVENT_NOT_OPEN");
         }
         return request.bodyToMono(OBJECT)
@@ -235,13 +242,26 @@ final class FakeReleases {
     // A receipt as described in docs/admission-log.md.
 
     static String receipt(String event, int number) {
+        return receipt(event, number, 1);
+    }
+
+    static String receipt(String event, int number, int units) {
         var claims =
                 Map.of(
-                        "pool", event,
-                        "sub", CUSTOMER,
-                        "number", number,
-                        "units", 1,
-                        "arrivedAt", arrival(number));
+                        "pool",
+                        event,
+                        "sub",
+                        CUSTOMER,
+                        "number",
+                        number,
+                        "units",
+                        units,
+                        "lotteryHash",
+                        sha256(SECRET),
+                        "admittedAt",
+                        arrival(number),
+                        "arrivedAt",
+                        arrival(number));
         var header = new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(KEY.getKeyID()).build();
         var receipt =
                 new JWSObject(header, new Payload(JsonMapper.shared().writeValueAsString(claims)));
@@ -273,8 +293,8 @@ final class FakeReleases {
             log.append(line).append('\n');
         }
         log.append(
-                "{\"pool\":\"%s\",\"admitted\":%d,\"previous\":\"%s\"}\n"
-                        .formatted(event, LOG_LINES, previous));
+                "{\"pool\":\"%s\",\"admitted\":%d,\"lotteryHash\":\"%s\",\"lotterySecret\":\"%s\",\"previous\":\"%s\"}\n"
+                        .formatted(event, LOG_LINES, sha256(SECRET), SECRET, previous));
         return ServerResponse.ok()
                 .contentType(MediaType.APPLICATION_NDJSON)
                 .bodyValue(log.toString().getBytes(StandardCharsets.UTF_8));

@@ -47,6 +47,7 @@ import org.springframework.test.util.ReflectionTestUtils;
                     .and("spring.data.redis.port=" + Backends.get().redisPort())
                     .and(
                             "winemall.pages.payment-origins=https://cdn.portone.io,https://js.stripe.com")
+                    .and("winemall.metrics.port=0")
                     .and("winemall.pages.fault-panel=http://localhost:8092")
                     .applyTo(context);
         }

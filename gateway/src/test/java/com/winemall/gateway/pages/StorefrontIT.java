@@ -291,6 +291,23 @@ class StorefrontIT {
     }
 
     @Test
+    void a_customer_enters_a_lottery_and_gets_its_result_without_another_click(Page page) {
+        logIn(page);
+        shop.releases
+                .add("drawn", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofSeconds(10))
+                .put("safeguards", Map.of("lotteryWindow", "PT2M", "boughtBefore", true));
+        page.navigate(address + "/events/drawn");
+        assertThat(page.getByText("Only for customers who have bought from us before."))
+                .isVisible();
+
+        button(page, "Enter the draw").click();
+
+        assertThat(heading(page, "You are in the draw")).isVisible();
+        page.reload();
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+    }
+
+    @Test
     void a_connected_page_follows_a_release_and_wins_without_a_request(Page page) {
         logIn(page);
         page.navigate("about:blank");
@@ -465,6 +482,18 @@ class StorefrontIT {
         page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 16));
         button(page, "Check").click();
         assertThat(page.getByText("The list does not have your place")).isVisible();
+
+        page.getByLabel("Receipt").fill(receipt);
+        button(page, "Check").click();
+        assertThat(page.getByText("Correct.")).isVisible();
+        page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 17, 2));
+        button(page, "Check").click();
+        assertThat(page.getByText("The list does not have your place")).isVisible();
+
+        page.evaluate("localStorage.setItem('lottery:closed', 'what this browser saw earlier')");
+        page.getByLabel("Receipt").fill(receipt);
+        button(page, "Check").click();
+        assertThat(page.getByText("The draw used another secret")).isVisible();
 
         page.getByLabel("Receipt").fill(receipt.replace(".ey", ".fy"));
         button(page, "Check").click();

@@ -44,6 +44,9 @@ public final class Topics {
 
     public static final Topic<UserEvent> USER_EVENTS = Topic.of("user.events", UserEvent.class);
 
+    public static final Topic<UserEvent.LinkRequest> USER_LINKS =
+            Topic.of("user.links", UserEvent.LinkRequest.class);
+
     public static final List<Topic<?>> ALL =
             List.of(
                     ORDER_EVENTS,
@@ -57,7 +60,8 @@ public final class Topics {
                     COUPON_COMMANDS,
                     COUPON_EVENTS,
                     ORCHESTRATOR_REPLIES,
-                    USER_EVENTS);
+                    USER_EVENTS,
+                    USER_LINKS);
 
     private Topics() {}
 }

@@ -70,6 +70,7 @@ import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
+import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -557,8 +558,13 @@ final class Samples {
                         CUSTOMER, 2, "sommelier@example.com", "Kim Sommelier", "en", AT));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
         add(Topics.USER_EVENTS, new CustomerLeft(CUSTOMER, 4, AT));
+        links(Topics.USER_EVENTS);
+        links(Topics.USER_LINKS);
+    }
+
+    private void links(Topic<? super UserEvent.LinkRequest> topic) {
         add(
-                Topics.USER_EVENTS,
+                topic,
                 new EmailConfirmationRequested(
                         CUSTOMER,
                         3,
@@ -568,16 +574,16 @@ final class Samples {
                         "oneTimeToken",
                         AT));
         add(
-                Topics.USER_EVENTS,
+                topic,
                 "signUp",
                 new EmailConfirmationRequested(
                         CUSTOMER, 1, "sommelier@example.com", null, "ko", "oneTimeToken", AT));
         add(
-                Topics.USER_EVENTS,
+                topic,
                 new PasswordResetRequested(
                         CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
         add(
-                Topics.USER_EVENTS,
+                topic,
                 new StaffInvited(CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
     }
 

@@ -19,15 +19,26 @@ final class Schemas {
     /// As `type` or `type:format`.
     private static final Map<Class<?>, String> PLAIN =
             Map.of(
-                    boolean.class, "boolean",
-                    Boolean.class, "boolean",
-                    int.class, "integer:int32",
-                    long.class, "integer:int64",
-                    Long.class, "integer:int64",
-                    String.class, "string",
-                    UUID.class, "string:uuid",
-                    Instant.class, "string:date-time",
-                    Duration.class, "string:duration");
+                    boolean.class,
+                    "boolean",
+                    Boolean.class,
+                    "boolean",
+                    int.class,
+                    "integer:int32",
+                    Integer.class,
+                    "integer:int32",
+                    long.class,
+                    "integer:int64",
+                    Long.class,
+                    "integer:int64",
+                    String.class,
+                    "string",
+                    UUID.class,
+                    "string:uuid",
+                    Instant.class,
+                    "string:date-time",
+                    Duration.class,
+                    "string:duration");
 
     private Schemas() {}
 

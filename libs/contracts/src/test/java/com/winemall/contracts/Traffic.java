@@ -194,7 +194,10 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                     on(
                             Topics.USER_EVENTS,
                             "Events of members.",
-                            sends("user-service", "Sends the events.", UserEvent.class),
+                            sends(
+                                    "user-service",
+                                    "Sends the events. Only earlier versions send requests for links here.",
+                                    UserEvent.class),
                             receives(
                                     "notification-service",
                                     "Stores the address and language for e-mails.",
@@ -208,7 +211,18 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             receives(
                                     "coupon-service",
                                     "Ends the places in queues of customers who left.",
-                                    CustomerLeft.class)));
+                                    CustomerLeft.class)),
+                    on(
+                            Topics.USER_LINKS,
+                            "Requests for mails with a secret link.",
+                            sends(
+                                    "user-service",
+                                    "Sends the requests.",
+                                    UserEvent.LinkRequest.class),
+                            receives(
+                                    "notification-service",
+                                    "Sends the mails.",
+                                    UserEvent.LinkRequest.class)));
 
     List<Party> parties(Action action) {
         return parties.stream().filter(party -> party.action() == action).toList();

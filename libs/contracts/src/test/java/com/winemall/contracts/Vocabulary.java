@@ -19,7 +19,7 @@ final class Vocabulary {
     private Vocabulary() {}
 
     static List<Class<?>> messages() {
-        return Topics.ALL.stream().flatMap(topic -> messages(topic).stream()).toList();
+        return Topics.ALL.stream().flatMap(topic -> messages(topic).stream()).distinct().toList();
     }
 
     /// In the order of the `permits` clause.

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param reference the id of what the admission becomes, such as an order
 /// @param request identifies a repeated request
 /// @param number among the admitted, from 1; null while waiting
-/// @param arrivedAt by the clock of Redis
-/// @param admittedAt by the clock of Redis; equal to `arrivedAt` unless the person waited
+/// @param arrivedAt at the gateway, but never before the arrival that Redis decided before it
+/// @param admittedAt equal to `arrivedAt` unless the person waited in the queue
 public record Admission(
         UUID poolId,
         long ticket,

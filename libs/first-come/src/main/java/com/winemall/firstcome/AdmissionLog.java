@@ -1,10 +1,10 @@
 package com.winemall.firstcome;
 
-import com.winemall.starter.secret.Sha256;
+import static com.winemall.firstcome.Lottery.hash;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -20,13 +20,17 @@ public class AdmissionLog {
     private static final int CHUNK = 1_000;
 
     private final JdbcAdmissions admissions;
+    private final Lotteries lotteries;
     private final JsonMapper json;
 
-    AdmissionLog(JdbcAdmissions admissions, JsonMapper json) {
+    AdmissionLog(JdbcAdmissions admissions, Lotteries lotteries, JsonMapper json) {
+        this.lotteries = lotteries;
         this.admissions = admissions;
         this.json = json;
     }
 
+    /// Reveals the secret of the [Lottery], so call it only for a pool that is settled.
+    ///
     /// @throws IOException if writing to `out` fails
     public void write(UUID poolId, OutputStream out) throws IOException {
         var previous = hash(poolId.toString());
@@ -44,6 +48,12 @@ public class AdmissionLog {
         Map<String, Object> end = new LinkedHashMap<>();
         end.put("pool", poolId);
         end.put("admitted", admitted);
+        lotteries
+                .of(poolId)
+                .ifPresent(lottery -> {
+                    end.put("lotteryHash", lottery.hash());
+                    end.put("lotterySecret", lottery.secret());
+                });
         line(out, end, previous);
     }
 
@@ -67,9 +77,5 @@ public class AdmissionLog {
         var text = json.writeValueAsString(facts);
         out.write((text + "\n").getBytes(StandardCharsets.UTF_8));
         return hash(text);
-    }
-
-    private static String hash(String text) {
-        return HexFormat.of().formatHex(Sha256.of(text));
     }
 }

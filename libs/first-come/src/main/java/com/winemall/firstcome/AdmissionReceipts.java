@@ -37,12 +37,14 @@ public class AdmissionReceipts {
 
     private static final int WARM_UP_SIGNATURES = 150;
 
+    private final Lotteries lotteries;
     private final ECKey key;
     private final ECDSASigner signer;
 
     /// @throws InvalidSetting if the key is missing or invalid, or if it is the published key of
     ///   the local mall and this is another installation
-    AdmissionReceipts(FirstComeSettings settings, Environment environment) {
+    AdmissionReceipts(FirstComeSettings settings, Lotteries lotteries, Environment environment) {
+        this.lotteries = lotteries;
         var text =
                 new String(
                         SETTING.require(settings.receiptKey(), environment),
@@ -80,6 +82,7 @@ public class AdmissionReceipts {
                         .claim("units", admission.quantity())
                         .claim("arrivedAt", admission.arrivedAt().toString())
                         .claim("admittedAt", Objects.toString(admission.admittedAt()))
+                        .claim("lotteryHash", lotteries.hashOf(admission.poolId()))
                         .build();
         return signed(claims);
     }

@@ -1,6 +1,7 @@
 package com.winemall.firstcome;
 
 import java.time.Duration;
+import java.time.Instant;
 
 /// The answer to a request for units. Sale events answer nearly each case differently; campaigns
 /// have no waiting room or quantity, and name the cases that they cannot get.
@@ -24,6 +25,12 @@ public sealed interface AdmissionResult {
     /// @param retryAfter in whole seconds
     record InWaitingRoom(long position, String ticket, Duration retryAfter)
             implements AdmissionResult, AdmissionStatus {}
+
+    /// The person came before the opening, and takes part in its [Lottery]. The same request gets
+    /// the result after the draw.
+    ///
+    /// @param drawAt the opening
+    record InLottery(Instant drawAt) implements AdmissionResult, AdmissionStatus {}
 
     /// The person already has as many units as one may have.
     record AlreadyIn(Admission admission) implements AdmissionResult {}

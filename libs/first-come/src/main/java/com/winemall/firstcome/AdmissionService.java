@@ -36,6 +36,7 @@ public class AdmissionService {
 
     private static final String UNWRITTEN = "UNWRITTEN";
     private static final String SOON = "SOON";
+    private static final String DRAWN_SOON = "DRAWN_SOON";
     private static final String BEHIND = "BEHIND";
 
     private static final int POOLS_CACHED_MAX = 1_000;
@@ -46,6 +47,7 @@ public class AdmissionService {
 
     private final PoolScripts scripts;
     private final EntryWriter writer;
+    private final Lotteries lotteries;
     private final JdbcPools pools;
     private final JdbcAdmissions admissions;
     private final DirtyPools dirtyPools;
@@ -60,6 +62,7 @@ public class AdmissionService {
     AdmissionService(
             PoolScripts scripts,
             EntryWriter writer,
+            Lotteries lotteries,
             JdbcPools pools,
             JdbcAdmissions admissions,
             DirtyPools dirtyPools,
@@ -67,6 +70,7 @@ public class AdmissionService {
             FirstComeSettings settings) {
         this.scripts = scripts;
         this.writer = writer;
+        this.lotteries = lotteries;
         this.pools = pools;
         this.admissions = admissions;
         this.dirtyPools = dirtyPools;
@@ -83,9 +87,9 @@ public class AdmissionService {
     public AdmissionResult enter(UUID poolId, Arrival arrival) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var attempt = attempt(poolId, List.of(arrival)).getFirst();
-        while (attempt instanceof Attempt.Again(var after) && System.nanoTime() < deadline) {
+        while (attempt instanceof Attempt.Again(var after, _) && System.nanoTime() < deadline) {
             LockSupport.parkNanos(after.toNanos());
-            attempt = repeat(poolId, List.of(arrival)).getFirst();
+            attempt = repeat(poolId, List.of(arrival.later())).getFirst();
         }
         return attempt instanceof Attempt.Decided(var result)
                 ? result
@@ -100,7 +104,12 @@ public class AdmissionService {
         if (arrivals.isEmpty()) {
             return List.of();
         }
-        var entered = scripts.enter(poolId, arrivals, this::newTicket);
+        var entered =
+                scripts.enter(
+                        poolId,
+                        arrivals,
+                        person -> lotteries.lotOf(poolId, person),
+                        this::newTicket);
         var entries = entered.entries();
         var refusals = write(entries);
 
@@ -180,6 +189,7 @@ public class AdmissionService {
     private Attempt attempt(ScriptReply reply, UUID person, Map<String, String> refusals) {
         return switch (reply.text(0)) {
             case SOON -> new Attempt.Again(Duration.ofMillis(reply.number(1)));
+            case DRAWN_SOON -> new Attempt.Again(Duration.ofMillis(reply.number(1)), false);
             case UNWRITTEN, BEHIND -> new Attempt.Again(ATTEMPT_DELAY);
             case NOT_READY -> {
                 var absent = absentPools.get(reply.poolId(), this::unlessExpected);
@@ -208,15 +218,17 @@ public class AdmissionService {
     public AdmissionStatus status(UUID poolId, UUID person) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var delay = FIRST_DELAY;
-        var reply = scripts.status(poolId, person);
+        var lot = lotteries.lotOf(poolId, person);
+        var reply = scripts.status(poolId, person, lot);
         while (reply.text(0).equals(UNWRITTEN) && System.nanoTime() < deadline) {
             delay = waitFor(delay);
-            reply = scripts.status(poolId, person);
+            reply = scripts.status(poolId, person, lot);
         }
         return switch (reply.text(0)) {
             case "WAITING" -> new AdmissionResult.Waiting(reply.number(1), true);
             case "QUEUED" -> inWaitingRoom(reply);
             case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
+            case "IN_LOTTERY" -> inLottery(reply);
             case "NOT_ENTERED" -> new AdmissionStatus.NotEntered();
             case UNWRITTEN -> stored(poolId, person, new AdmissionResult.NotReady());
             // Redis does not know the pool, or only a later ticket of this person.
@@ -224,8 +236,8 @@ public class AdmissionService {
         };
     }
 
-    /// Takes the person out of the queue or the waiting room. A person who was admitted in the same
-    /// moment stays admitted.
+    /// Takes the person out of the queue, the waiting room or the lottery. A person who was
+    /// admitted in the same moment stays admitted.
     public LeaveResult leave(UUID poolId, UUID person) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var delay = FIRST_DELAY;
@@ -244,7 +256,7 @@ public class AdmissionService {
     }
 
     private LeaveResult tryToLeave(UUID poolId, UUID person) {
-        var reply = scripts.leave(poolId, person);
+        var reply = scripts.leave(poolId, person, lotteries.lotOf(poolId, person));
         return switch (reply.text(0)) {
             // Refused if the pool was rebuilt meanwhile, with the person still in its queue.
             case "LEFT" ->
@@ -286,6 +298,7 @@ public class AdmissionService {
             case "QUEUED" -> inWaitingRoom(reply);
             case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
             case "ALREADY" -> new AdmissionResult.AlreadyIn(reply.admission(1, person));
+            case "IN_LOTTERY" -> inLottery(reply);
             case "SOLD_OUT" -> new AdmissionResult.SoldOut();
             case "NOT_OPEN" -> new AdmissionResult.NotOpen();
             case "PAUSED" -> new AdmissionResult.Paused();
@@ -305,6 +318,10 @@ public class AdmissionService {
                                 ? new AdmissionResult.NotReady()
                                 : new AdmissionResult.Admitted(row.admission(), true))
                 .orElse(otherwise);
+    }
+
+    private static AdmissionResult.InLottery inLottery(ScriptReply reply) {
+        return new AdmissionResult.InLottery(ScriptReply.instant(reply.text(1)));
     }
 
     private static AdmissionResult.InWaitingRoom inWaitingRoom(ScriptReply reply) {

@@ -5,6 +5,7 @@ public sealed interface AdmissionStatus
         permits AdmissionResult.Admitted,
                 AdmissionResult.Waiting,
                 AdmissionResult.InWaitingRoom,
+                AdmissionResult.InLottery,
                 AdmissionResult.NotReady,
                 AdmissionStatus.NotEntered {
 

@@ -1,5 +1,7 @@
 package com.winemall.firstcome;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -9,15 +11,35 @@ import org.jspecify.annotations.Nullable;
 /// @param request identifies a repeated request, which gets the stored answer
 /// @param ticket issued by the waiting room
 /// @param wave null if the pool opens to all at once
+/// @param at when the request reached the gateway; null for now
+/// @param lotteryWindow how long before an opening arrivals take part in its [Lottery]
 public record Arrival(
         UUID person,
         UUID reference,
         @Nullable String request,
         int quantity,
         @Nullable String ticket,
-        @Nullable Wave wave) {
+        @Nullable Wave wave,
+        @Nullable Instant at,
+        Duration lotteryWindow) {
+
+    /// An arrival at this moment, at a pool with the shortest lottery.
+    public Arrival(
+            UUID person,
+            UUID reference,
+            @Nullable String request,
+            int quantity,
+            @Nullable String ticket,
+            @Nullable Wave wave) {
+        this(person, reference, request, quantity, ticket, wave, null, Lottery.WINDOW_MIN);
+    }
+
+    /// For a caller that has waited, and asks again.
+    Arrival later() {
+        return new Arrival(person, reference, request, quantity, ticket, wave, null, lotteryWindow);
+    }
 
     Arrival withReference(UUID other) {
-        return new Arrival(person, other, request, quantity, ticket, wave);
+        return new Arrival(person, other, request, quantity, ticket, wave, at, lotteryWindow);
     }
 }

@@ -7,7 +7,16 @@ public sealed interface Attempt {
 
     record Decided(AdmissionResult result) implements Attempt {}
 
-    /// The arrival has to be repeated: its opening or its turn in the waiting room is about to
-    /// come, or it depends on a write or a rebuild in progress.
-    record Again(Duration after) implements Attempt {}
+    /// The arrival has to be repeated.
+    ///
+    /// @param keepsPlace true if its turn in the waiting room is about to come, or if it depends on
+    ///   a write or a rebuild in progress. False if it is in the lottery of an opening that is
+    ///   about to come: it then asks for its result as a new arrival, behind those that are still
+    ///   on their way to the lottery.
+    record Again(Duration after, boolean keepsPlace) implements Attempt {
+
+        public Again(Duration after) {
+            this(after, true);
+        }
+    }
 }

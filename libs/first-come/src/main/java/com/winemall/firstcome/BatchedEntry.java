@@ -1,5 +1,6 @@
 package com.winemall.firstcome;
 
+import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// @param quantity at least 1
 /// @param key the header `Idempotency-Key`
 /// @param ticket the header `Queue-Ticket`
+/// @param arrivedAt by the clock of the gateway; an older gateway does not send it
 public record BatchedEntry(
-        UUID poolId, String token, int quantity, @Nullable String key, @Nullable String ticket) {
+        UUID poolId,
+        String token,
+        int quantity,
+        @Nullable String key,
+        @Nullable String ticket,
+        @Nullable Instant arrivedAt) {
 
     /// Leaves the token out.
     @Override

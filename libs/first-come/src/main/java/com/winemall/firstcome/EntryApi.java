@@ -36,7 +36,9 @@ public interface EntryApi<C> {
         ///   It throws a `ProblemException` for a refusal.
         record Answer(Supplier<ResponseEntity<?>> response) implements Decision {}
 
-        /// The gateway sends the entry again after this time, and the entry keeps its place.
-        record Again(Duration after) implements Decision {}
+        /// The gateway sends the entry again after this time.
+        ///
+        /// @param keepsPlace see [Attempt.Again]
+        record Again(Duration after, boolean keepsPlace) implements Decision {}
     }
 }

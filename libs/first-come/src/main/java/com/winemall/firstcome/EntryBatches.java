@@ -97,8 +97,9 @@ public class EntryBatches {
         Reply reply(Slot<C> slot) {
             try {
                 return switch (slot.decision) {
-                    case null -> new Reply(null, null);
-                    case Decision.Again(var after) -> new Reply(null, after.toMillis());
+                    case null -> new Reply(null, null, null);
+                    case Decision.Again(var after, var keepsPlace) ->
+                            new Reply(null, after.toMillis(), keepsPlace);
                     case Decision.Answer(var response) -> encoded(response.get());
                 };
             } catch (RuntimeException e) {
@@ -130,7 +131,7 @@ public class EntryBatches {
                         ? stored
                         : json.writeValueAsString(response.getBody());
         var headers = response.getHeaders().toSingleValueMap();
-        return new Reply(new Response(response.getStatusCode().value(), headers, body), null);
+        return new Reply(new Response(response.getStatusCode().value(), headers, body), null, null);
     }
 
     private static ProblemException problemOf(RuntimeException failure, UUID poolId) {
@@ -173,10 +174,12 @@ public class EntryBatches {
     /// @param replies one for each entry
     public record Replies(List<Reply> replies) {}
 
-    /// If both fields are absent, the gateway sends the entry again as a single request.
+    /// If all fields are absent, the gateway sends the entry again as a single request.
     ///
     /// @param againAfter milliseconds after which the gateway sends the entry in another batch
-    public record Reply(@Nullable Response response, @Nullable Long againAfter) {}
+    /// @param keepsPlace of an entry that is sent again; see [Attempt.Again]
+    public record Reply(
+            @Nullable Response response, @Nullable Long againAfter, @Nullable Boolean keepsPlace) {}
 
     /// The response for the customer.
     ///

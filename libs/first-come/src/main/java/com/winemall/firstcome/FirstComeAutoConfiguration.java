@@ -30,6 +30,7 @@ import org.springframework.context.annotation.Import;
     EntryWriter.class,
     JdbcAdmissions.class,
     JdbcPools.class,
+    Lotteries.class,
     PoolAudits.class,
     PoolReconciler.class,
     PoolScripts.class,

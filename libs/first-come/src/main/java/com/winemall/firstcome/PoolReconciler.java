@@ -71,6 +71,9 @@ class PoolReconciler {
             if (inRedis.entries() > 0) {
                 writer.write(scripts.takeOver(pool.poolId()));
             }
+            if (inRedis.isDrawDue()) {
+                writer.write(scripts.draw(pool.poolId()));
+            }
             if (isQueueUnserved(inRedis)) {
                 writeAndServe(pool.poolId(), scripts.serveQueue(pool.poolId()));
             }

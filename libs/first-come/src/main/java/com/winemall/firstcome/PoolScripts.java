@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,21 +61,33 @@ class PoolScripts {
         this.takeoverDelay = settings.takeoverDelay();
     }
 
+    /// @param lots gives the lot of a person
     /// @param newTickets for the waiting room
-    Entered enter(UUID poolId, List<Arrival> arrivals, Supplier<String> newTickets) {
+    Entered enter(
+            UUID poolId,
+            List<Arrival> arrivals,
+            Function<UUID, String> lots,
+            Supplier<String> newTickets) {
         List<Object> arguments = new ArrayList<>(List.of(writer, CHUNK));
         for (var arrival : arrivals) {
             arguments.add(arrival.person());
-            arguments.add(AdmissionLog.pseudonym(poolId, arrival.person()));
+            arguments.add(lots.apply(arrival.person()));
             arguments.add(arrival.reference());
             arguments.add(Objects.requireNonNullElse(arrival.request(), ""));
             arguments.add(arrival.quantity());
             arguments.add(Objects.requireNonNullElse(arrival.ticket(), ""));
             arguments.add(newTickets.get());
+            arguments.add(arrival.at() == null ? "" : ScriptReply.micros(arrival.at()));
+            arguments.add(TimeUnit.MICROSECONDS.convert(arrival.lotteryWindow()));
             arguments.addAll(fields(arrival.wave()));
         }
         var reply = run(Script.ENTER, poolId, arguments.toArray());
         return new Entered(reply.entries(0), reply.replies(1));
+    }
+
+    /// Goes on with a draw that no arrival has asked for, or not to its end.
+    List<Entry> draw(UUID poolId) {
+        return run(Script.ENTER, poolId, writer, CHUNK).entries(0);
     }
 
     private static List<Object> fields(@Nullable Wave wave) {
@@ -88,12 +102,12 @@ class PoolScripts {
                 kept.collect(Collectors.joining(" ")));
     }
 
-    ScriptReply status(UUID poolId, UUID person) {
-        return run(Script.STATUS, poolId, person);
+    ScriptReply status(UUID poolId, UUID person, String lot) {
+        return run(Script.STATUS, poolId, person, lot);
     }
 
-    ScriptReply leave(UUID poolId, UUID person) {
-        return run(Script.LEAVE, poolId, person, writer, CHUNK);
+    ScriptReply leave(UUID poolId, UUID person, String lot) {
+        return run(Script.LEAVE, poolId, person, writer, CHUNK, lot);
     }
 
     void count(UUID poolId, String code) {
@@ -326,7 +340,7 @@ class PoolScripts {
                         source("pool") + source(name().toLowerCase(Locale.ROOT)), List.class);
     }
 
-    /// @param early the entries of people who came just before the opening
+    /// @param early the entries of people who were drawn in a lottery
     /// @param replies one for each arrival
     record Entered(List<Entry> early, List<ScriptReply> replies) {
 

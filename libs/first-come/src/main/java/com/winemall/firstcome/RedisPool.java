@@ -11,6 +11,7 @@ import java.time.Duration;
 /// @param counts number of counters of the last seconds
 /// @param queueMoved whether positions have changed since they were last read
 /// @param closes when it closes by itself, in microseconds since 1970; empty if never
+/// @param isDrawDue whether people still wait in the lottery of an opening that has come
 record RedisPool(
         String state,
         int epoch,
@@ -26,10 +27,11 @@ record RedisPool(
         Duration rebuilding,
         long counts,
         boolean queueMoved,
-        String closes) {
+        String closes,
+        boolean isDrawDue) {
 
     private static final RedisPool ABSENT =
-            new RedisPool("", 0, 0, 0, 0, 0, 0, 0, 0, 0, false, Duration.ZERO, 0, false, "");
+            new RedisPool("", 0, 0, 0, 0, 0, 0, 0, 0, 0, false, Duration.ZERO, 0, false, "", false);
 
     static RedisPool of(ScriptReply reply) {
         if (reply.isEmpty()) {
@@ -57,7 +59,8 @@ record RedisPool(
                 rebuilding,
                 reply.number(13),
                 reply.text(14).equals("1"),
-                reply.text(15));
+                reply.text(15),
+                reply.text(16).equals("1"));
     }
 
     boolean exists() {

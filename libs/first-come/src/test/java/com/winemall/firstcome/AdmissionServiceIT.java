@@ -601,10 +601,12 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void
-            people_who_come_just_before_the_opening_count_at_it_once_and_in_the_order_of_their_pseudonyms() {
+    void people_who_come_just_before_the_opening_count_at_it_once_and_in_the_order_of_their_lots(
+            @Autowired Lotteries lotteries) {
         var opening = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.MICROS);
-        var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, true, 0, opening, null));
+        var id = UUID.randomUUID();
+        var lottery = lotteries.create(id);
+        var pool = open(new PoolTerms(id, 5, 1, true, 0, opening, null));
         var early = TestPools.people(PoolScripts.CHUNK + 20);
         var arrivals = early.stream().map(TestPools::arrival).toList();
         await().pollInterval(Duration.ofMillis(10))
@@ -619,7 +621,9 @@ class AdmissionServiceIT {
                 .isEqualTo(new AdmissionResult.Waiting(early.size() - 5 + 1, false));
         var inOrder =
                 early.stream()
-                        .sorted(Comparator.comparing(it -> AdmissionLog.pseudonym(pool, it)))
+                        .sorted(
+                                Comparator.comparing(
+                                        it -> lottery.lotOf(AdmissionLog.pseudonym(pool, it))))
                         .toList();
         for (int i = 0; i < 5; i++) {
             var told = (AdmissionResult.Admitted) service.enter(pool, arrival(inOrder.get(i)));
@@ -634,6 +638,88 @@ class AdmissionServiceIT {
                 .isInstanceOf(AdmissionResult.AlreadyIn.class);
         awaitWares(pool, 5);
         assertNoDrift(pool);
+    }
+
+    @Test
+    void an_arrival_counts_from_when_it_reached_the_gateway() {
+        var opening = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.MICROS);
+        var pool = open(new PoolTerms(UUID.randomUUID(), 1, 1, false, 0, opening, null));
+        var early = UUID.randomUUID();
+        await().until(() -> Instant.now().isAfter(opening.plusMillis(300)));
+
+        var attempts =
+                service.attempt(
+                        pool,
+                        List.of(
+                                arrivedAt(early, opening.minusMillis(100)),
+                                arrivedAt(UUID.randomUUID(), opening.plusMillis(100))));
+
+        assertThat(attempts.getFirst())
+                .isInstanceOfSatisfying(
+                        Attempt.Again.class, again -> assertThat(again.keepsPlace()).isFalse());
+        assertThat(attempts.getLast())
+                .isEqualTo(new Attempt.Decided(new AdmissionResult.SoldOut()));
+        var told = (AdmissionResult.Admitted) service.enter(pool, arrival(early));
+        assertThat(told.admission().arrivedAt()).isEqualTo(opening);
+    }
+
+    @Test
+    void times_of_arrival_never_go_back_although_gateways_differ() {
+        var pool = open(terms(2));
+        var now = Instant.now().truncatedTo(ChronoUnit.MICROS);
+
+        var attempts =
+                service.attempt(
+                        pool,
+                        List.of(
+                                arrivedAt(UUID.randomUUID(), now),
+                                arrivedAt(UUID.randomUUID(), now.minusSeconds(2))));
+
+        assertThat(attempts)
+                .map(it ->
+                        ((AdmissionResult.Admitted) ((Attempt.Decided) it).result())
+                                .admission()
+                                .arrivedAt())
+                .containsExactly(now, now.plus(1, ChronoUnit.MICROS));
+    }
+
+    @Test
+    void a_wide_lottery_keeps_its_lots_during_a_pause_and_is_drawn_without_a_request() {
+        var opening = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
+        var pool = open(new PoolTerms(UUID.randomUUID(), 5, 1, false, 0, opening, null));
+        var people = people(3);
+        for (var person : people) {
+            var arrival =
+                    new Arrival(
+                            person,
+                            UUID.randomUUID(),
+                            null,
+                            1,
+                            null,
+                            null,
+                            null,
+                            Duration.ofMinutes(1));
+            assertThat(service.enter(pool, arrival))
+                    .isEqualTo(new AdmissionResult.InLottery(opening));
+        }
+        assertThat(service.leave(pool, people.getLast())).isEqualTo(LeaveResult.LEFT);
+        pools.pause(pool, "to look at it");
+        await().until(() -> Instant.now().isAfter(opening));
+        assertThat(service.enter(pool, arrival(people.getFirst())))
+                .isEqualTo(new AdmissionResult.Paused());
+        assertThat(service.status(pool, people.getFirst()))
+                .isEqualTo(new AdmissionResult.InLottery(opening));
+
+        pools.resume(pool);
+
+        awaitWares(pool, 2);
+        assertThat(service.status(pool, people.getLast()))
+                .isEqualTo(new AdmissionStatus.NotEntered());
+        assertNoDrift(pool);
+    }
+
+    private static Arrival arrivedAt(UUID person, Instant at) {
+        return new Arrival(person, UUID.randomUUID(), null, 1, null, null, at, Lottery.WINDOW_MIN);
     }
 
     @Test

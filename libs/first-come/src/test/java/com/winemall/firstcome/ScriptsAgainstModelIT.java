@@ -120,7 +120,9 @@ class ScriptsAgainstModelIT {
                             null,
                             null);
             var reply =
-                    scripts.enter(poolId, List.of(arrival), () -> "ticket").replies().getFirst();
+                    scripts.enter(poolId, List.of(arrival), UUID::toString, () -> "ticket")
+                            .replies()
+                            .getFirst();
 
             assertThat(told(reply)).as(story()).isEqualTo(model.enter(person, request, quantity));
         }
@@ -171,7 +173,7 @@ class ScriptsAgainstModelIT {
             note("leave " + people.indexOf(person));
             boolean waits = model.waits(person);
 
-            var reply = scripts.leave(poolId, person);
+            var reply = scripts.leave(poolId, person, person.toString());
 
             assertThat(reply.text(0)).as(story()).isEqualTo(waits ? "LEFT" : "NOT_ENTERED");
             if (waits) {

@@ -85,6 +85,16 @@ public final class TestTokens {
         return customerWith(id, "account_from", Date.from(from));
     }
 
+    /// Of a member who confirmed the e-mail address at this time.
+    public static String confirmedAt(CustomerId id, Instant time) {
+        return customerWith(id, "confirmed_at", Date.from(time));
+    }
+
+    /// @param mailbox the same for members whose mails arrive in one place
+    public static String withMailbox(CustomerId id, String mailbox) {
+        return customerWith(id, "mailbox", mailbox);
+    }
+
     /// An expired token.
     public static String expired(CustomerId id) {
         return signed(KEY, claims(id, List.of("ADMIN"), Instant.now().minus(LIFETIME)));

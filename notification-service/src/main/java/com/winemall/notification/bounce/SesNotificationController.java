@@ -2,6 +2,8 @@ package com.winemall.notification.bounce;
 
 import com.winemall.notification.NotificationProblem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,8 @@ class SesNotificationController {
     }
 
     /// SNS sends its JSON as `text/plain`.
+    @Operation(summary = "Receive Amazon's signed report of a bounce or a complaint")
+    @SecurityRequirements
     @PostMapping(path = "/api/ses/notifications", consumes = MediaType.ALL_VALUE)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void receive(@RequestBody byte[] body) {

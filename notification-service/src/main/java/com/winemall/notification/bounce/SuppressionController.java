@@ -7,6 +7,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -52,6 +53,7 @@ class SuppressionController {
     }
 
     /// The newest first.
+    @Operation(summary = "List the addresses that get no mails")
     @GetMapping
     PageOf<Suppression> list(
             @RequestParam(required = false) @Nullable String address,
@@ -82,6 +84,7 @@ class SuppressionController {
     }
 
     /// Mails that were suppressed until then are not sent by this; an operator can resend them.
+    @Operation(summary = "Send mails to a suppressed address again")
     @PostMapping("/{id}/lift")
     Suppression lift(@PathVariable UUID id, Caller caller, @Valid @RequestBody Reason body) {
         int lifted =

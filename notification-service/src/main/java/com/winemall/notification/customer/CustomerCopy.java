@@ -27,11 +27,7 @@ record CustomerCopy(
                     Stream.of(new CustomerCopy(id, version, email, name, locale));
             case UserEvent.CustomerLeft(var id, var version, _) ->
                     Stream.of(new CustomerCopy(id, version, null, null, null));
-            case UserEvent.CustomerBecameVip _,
-                    UserEvent.EmailConfirmationRequested _,
-                    UserEvent.PasswordResetRequested _,
-                    UserEvent.StaffInvited _ ->
-                    Stream.empty();
+            case UserEvent.CustomerBecameVip _, UserEvent.LinkRequest _ -> Stream.empty();
         };
     }
 

@@ -8,7 +8,6 @@ import com.winemall.contracts.user.UserEvent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.restock.RestockSubscriptions;
@@ -16,7 +15,6 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -29,17 +27,20 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     private final RestockSubscriptions subscriptions;
     private final Mails mails;
     private final MailRetention retention;
+    private final LinkListener links;
 
     CustomerEventListener(
             CustomerCopies customers,
             RestockSubscriptions subscriptions,
             Mails mails,
-            MailRetention retention) {
+            MailRetention retention,
+            LinkListener links) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
         this.subscriptions = subscriptions;
         this.mails = mails;
         this.retention = retention;
+        this.links = links;
     }
 
     @Override
@@ -70,45 +71,19 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         return switch (event) {
             // One mail for each customer, whichever order it was.
             case UserEvent.CustomerBecameVip(var id, _, var orderId, _) ->
-                    mail(
-                            id.toString(),
-                            new Addressee.Customer(id),
-                            new MailContent.BecameVip(orderId));
-            case UserEvent.EmailConfirmationRequested it -> {
-                var cause = it.customerId() + "/" + it.at();
-                yield Stream.concat(
-                        mail(
-                                cause,
-                                address(it.email(), it.locale()),
-                                new MailContent.EmailConfirmation(it.token())),
-                        Optional.ofNullable(it.previousEmail())
-                                .map(previous -> address(previous, it.locale()))
-                                .stream()
-                                .flatMap(to ->
-                                        mail(cause, to, MailContent.EmailChange.to(it.email()))));
-            }
-            case UserEvent.PasswordResetRequested it ->
-                    mail(
-                            it.customerId() + "/" + it.at(),
-                            address(it.email(), it.locale()),
-                            new MailContent.PasswordReset(it.token()));
-            case UserEvent.StaffInvited it ->
-                    mail(
-                            it.customerId() + "/" + it.at(),
-                            address(it.email(), it.locale()),
-                            new MailContent.StaffInvitation(it.token()));
+                    Stream.of(
+                            new Mail(
+                                    mails.newId(),
+                                    id.toString(),
+                                    null,
+                                    new Addressee.Customer(id),
+                                    new MailContent.BecameVip(orderId)));
+            // Sent by an earlier version of user-service.
+            case UserEvent.LinkRequest request -> links.mails(request);
             case UserEvent.CustomerRegistered _,
                     UserEvent.CustomerChanged _,
                     UserEvent.CustomerLeft _ ->
                     Stream.empty();
         };
-    }
-
-    private static Addressee address(String email, String locale) {
-        return new Addressee.Address(email, MailLanguage.of(locale));
-    }
-
-    private Stream<Mail> mail(String cause, Addressee to, MailContent content) {
-        return Stream.of(new Mail(mails.newId(), cause, null, to, content));
     }
 }

@@ -7,6 +7,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ class NotificationController {
     }
 
     /// The newest first.
+    @Operation(summary = "Search the mails")
     @GetMapping
     PageOf<MailSummary> list(
             @RequestParam(required = false) @Nullable UUID orderId,
@@ -56,12 +58,14 @@ class NotificationController {
     }
 
     /// The caller's own mails.
+    @Operation(summary = "List the customer's mails")
     @GetMapping("/mine")
     PageOf<MailSummary> own(Caller caller, @Valid Paging paging) {
         var filter = MailQueries.Filter.of(caller.id());
         return PageOf.of(queries.list(filter, paging), paging, () -> queries.count(filter));
     }
 
+    @Operation(summary = "Get the text of a mail")
     @GetMapping("/{id}/text")
     MailText text(@PathVariable UUID id) {
         var mail = queries.content(new MailId(id)).orElseThrow(() -> notFound(id));
@@ -73,6 +77,7 @@ class NotificationController {
     }
 
     /// The only way that a second mail is sent for one cause.
+    @Operation(summary = "Send a mail again")
     @PostMapping("/{id}/resend")
     @ResponseStatus(HttpStatus.ACCEPTED)
     MailSummary resend(@PathVariable UUID id, Caller caller) {

@@ -1,6 +1,7 @@
 package com.winemall.notification.order;
 
 import com.winemall.starter.web.Caller;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.NotBlank;
@@ -28,12 +29,14 @@ class NewOrderRecipientController {
     }
 
     /// Who gets a mail for each paid order.
+    @Operation(summary = "Get the addresses that are told of each paid order")
     @GetMapping
     Recipients find() {
         return new Recipients(recipients.all());
     }
 
     /// An empty list ends these mails.
+    @Operation(summary = "Set the addresses that are told of each paid order")
     @PutMapping
     Recipients replace(Caller caller, @Valid @RequestBody Recipients body) {
         recipients.replace(body.addresses());

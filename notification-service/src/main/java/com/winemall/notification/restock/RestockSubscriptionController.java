@@ -4,6 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -28,16 +29,19 @@ class RestockSubscriptionController {
         this.notices = notices;
     }
 
+    @Operation(summary = "List the customer's restock notices")
     @GetMapping("/api/restock-subscriptions")
     List<SubscribedProduct> all(Caller caller) {
         return subscriptions.of(caller.id()).stream().map(SubscribedProduct::new).toList();
     }
 
+    @Operation(summary = "Find out whether the customer has a restock notice for a wine")
     @GetMapping(PATH)
     RestockSubscription find(@PathVariable UUID id, Caller caller) {
         return new RestockSubscription(subscriptions.isSubscribed(caller.id(), new ProductId(id)));
     }
 
+    @Operation(summary = "Ask for a mail when a wine is back")
     @PutMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void subscribe(@PathVariable UUID id, Caller caller) {
@@ -47,6 +51,7 @@ class RestockSubscriptionController {
         }
     }
 
+    @Operation(summary = "End the restock notice for a wine")
     @DeleteMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unsubscribe(@PathVariable UUID id, Caller caller) {

@@ -6,9 +6,11 @@ import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.UnsubscribeLinks;
 import com.winemall.notification.mail.UnsubscribeLinks.Subscription;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -48,6 +50,8 @@ class UnsubscribeController {
         this.subscriptions = subscriptions;
     }
 
+    @Operation(summary = "Get the page that offers to end a restock notice")
+    @SecurityRequirements
     @GetMapping
     @ApiResponse(
             responseCode = "200",
@@ -59,6 +63,8 @@ class UnsubscribeController {
         return page("unsubscribe", read(token));
     }
 
+    @Operation(summary = "End a restock notice by the link in its mail")
+    @SecurityRequirements
     @PostMapping
     @ApiResponse(
             responseCode = "200",

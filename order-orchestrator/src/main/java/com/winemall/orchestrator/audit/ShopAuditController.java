@@ -2,6 +2,7 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.orchestrator.audit.AuditResults.Findings;
 import com.winemall.starter.audit.Check;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import java.util.List;
 import org.springframework.http.HttpHeaders;
@@ -21,6 +22,7 @@ class ShopAuditController {
     }
 
     /// Audits the shop now.
+    @Operation(summary = "Run the audit of the whole shop")
     @GetMapping("/api/audit")
     List<Check> audit(
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
@@ -31,6 +33,7 @@ class ShopAuditController {
     }
 
     /// The result of the last audit, scheduled or not.
+    @Operation(summary = "Get the result of the last audit")
     @GetMapping("/api/audit/latest")
     Findings latest() {
         return results.latest();

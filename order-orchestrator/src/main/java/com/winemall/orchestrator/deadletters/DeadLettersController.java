@@ -8,6 +8,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
@@ -64,6 +65,7 @@ class DeadLettersController {
     }
 
     /// The newest first. Services that do not respond are left out and named.
+    @Operation(summary = "Search the dead letters of all services")
     @GetMapping
     @Parameter(name = "topic", in = ParameterIn.QUERY, schema = @Schema(type = "string"))
     @Parameter(
@@ -125,6 +127,7 @@ class DeadLettersController {
         return document.path("page").path("totalElements").asLong();
     }
 
+    @Operation(summary = "Handle a dead letter again")
     @PostMapping("/{id}/redrive")
     @ApiResponse(
             responseCode = "200",
@@ -138,6 +141,7 @@ class DeadLettersController {
     }
 
     /// @param body validated by the service that has the letter
+    @Operation(summary = "Discard a dead letter")
     @PostMapping("/{id}/discard")
     @ApiResponse(
             responseCode = "200",

@@ -7,6 +7,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -40,12 +41,14 @@ class AddressController {
         this.search = search;
     }
 
+    @Operation(summary = "List the addresses of the customer's earlier orders")
     @GetMapping("/api/addresses")
     List<EarlierAddress> earlier(Caller caller) {
         return earlier.of(caller.id());
     }
 
     /// The address is not offered again, until a new order has it.
+    @Operation(summary = "Stop listing an earlier address")
     @DeleteMapping("/api/addresses/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void forget(Caller caller, @PathVariable UUID id) {
@@ -54,6 +57,7 @@ class AddressController {
         }
     }
 
+    @Operation(summary = "Get the countries that the shop sends to")
     @GetMapping("/api/addresses/rules")
     AddressRules rules() {
         return new AddressRules(
@@ -63,6 +67,7 @@ class AddressController {
     }
 
     /// A POST keeps the address out of the logs of proxies.
+    @Operation(summary = "Search for a postal address")
     @PostMapping("/api/addresses/searches")
     FoundAddresses find(@Valid @RequestBody AddressQuery body) {
         var directory =

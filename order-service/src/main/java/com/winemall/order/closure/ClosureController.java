@@ -3,6 +3,8 @@ package com.winemall.order.closure;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -41,6 +43,8 @@ class ClosureController {
     }
 
     /// Whether the shop is closed, or when it will be.
+    @Operation(summary = "Get the present or next holidays")
+    @SecurityRequirements
     @GetMapping
     ClosureView find() {
         return closures.notOver()
@@ -49,6 +53,7 @@ class ClosureController {
     }
 
     /// Replaces the closure that was set before.
+    @Operation(summary = "Close the shop for holidays")
     @PutMapping
     ClosureView set(Caller caller, @Valid @RequestBody NewClosure body) {
         var now = clock.instant();
@@ -71,6 +76,7 @@ class ClosureController {
     }
 
     /// Opens the shop at once, or calls a planned closure off.
+    @Operation(summary = "End the shop's holidays")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(Caller caller) {

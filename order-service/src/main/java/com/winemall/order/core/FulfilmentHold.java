@@ -7,5 +7,8 @@ public enum FulfilmentHold {
     /// The customer's bank disputes the payment. The hold ends if the shop keeps the money.
     DISPUTE,
     /// The customer's bank has taken the money back.
-    CHARGEBACK
+    CHARGEBACK,
+    /// Another customer's order of the same release has the same mailbox, phone number, address or
+    /// card. Staff decide.
+    REVIEW
 }

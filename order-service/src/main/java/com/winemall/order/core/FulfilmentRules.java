@@ -182,6 +182,25 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
     }
 
+    /// Holds a paid order that has not left the shop. Another hold stays, because it is the
+    /// stronger one.
+    public Outcome holdForReview() {
+        if (order.hold() == null
+                && (order.status() == OrderStatus.PREPARING
+                        || order.status() == OrderStatus.READY)) {
+            order.setHold(FulfilmentHold.REVIEW, batch.now);
+        }
+        return new Outcome.Done(order);
+    }
+
+    /// Ends the hold of [#holdForReview], and no other.
+    public Outcome endReview() {
+        if (order.hold() == FulfilmentHold.REVIEW) {
+            order.setHold(null, batch.now);
+        }
+        return new Outcome.Done(order);
+    }
+
     private boolean canReachItsCustomerBy(Fulfilment.Type type) {
         var wanted = order.fulfilment();
         return settings().offers(type) && (wanted == null || wanted.type() == type);

@@ -48,7 +48,7 @@ public enum OrderStatus {
     }
 
     /// Whether the carrier or the customer has the wine.
-    boolean hasLeft() {
+    public boolean hasLeft() {
         return this == SHIPPING || this == DELIVERED || this == COLLECTED;
     }
 

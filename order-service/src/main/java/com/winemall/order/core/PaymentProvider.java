@@ -47,6 +47,11 @@ public interface PaymentProvider {
 
     Found find(Charge charge);
 
+    /// Identifies the card of a payment that is captured, without its number.
+    default CardLookup cardOf(Charge charge) {
+        return new CardFound(null);
+    }
+
     /// The provider's records that changed in a time, in any order.
     ///
     /// @param until exclusive
@@ -87,6 +92,12 @@ public interface PaymentProvider {
     sealed interface Found {}
 
     sealed interface Notice {}
+
+    sealed interface CardLookup {}
+
+    /// @param fingerprint the same for all payments with one card; null if the provider has none,
+    ///   or the customer paid in another way
+    record CardFound(@Nullable String fingerprint) implements CardLookup {}
 
     /// Where the customer's browser goes to pay.
     ///
@@ -235,7 +246,14 @@ public interface PaymentProvider {
 
     /// There was no answer, or an unexpected one: the operation may have happened.
     record Unknown(String reason)
-            implements Authorization, Capture, Release, RefundAnswer, Found, Answer, Notice {}
+            implements Authorization,
+                    Capture,
+                    Release,
+                    RefundAnswer,
+                    Found,
+                    Answer,
+                    Notice,
+                    CardLookup {}
 
     /// @param approved what the customer approved at the provider's page and has yet to be
     ///   confirmed; null if the webhook is about something else

@@ -3,6 +3,7 @@ package com.winemall.order.customer;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.member.Members;
 import com.winemall.order.member.Members.Member;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -33,6 +34,7 @@ class CustomerController {
 
     /// Finds customers by the phone number or the recipient of a delivery. Accounts have no phone
     /// number; user-service finds them by name and address.
+    @Operation(summary = "Search for customers by the details of a delivery")
     @GetMapping
     List<FoundCustomer> find(@Valid CustomerSearch words, HttpServletRequest request) {
         var found = recipients.matching(words.q());
@@ -56,6 +58,7 @@ class CustomerController {
                 .toList();
     }
 
+    @Operation(summary = "List the sale events that a customer took part in")
     @GetMapping("/{id}/events")
     List<Participation> events(@PathVariable UUID id) {
         return participations.of(new CustomerId(id));

@@ -1,5 +1,6 @@
 package com.winemall.order.event;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.EntryDecided;
@@ -11,17 +12,20 @@ import com.winemall.starter.FreshIds;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Admits customers to sale events. A refusal needs no database: eligibility is checked first, and
-/// Redis decides the rest.
+/// Admits customers to sale events. A refusal needs no database, unless the event is for earlier
+/// buyers: eligibility is checked first, and Redis decides the rest.
 @Component
 public class EnterEventHandler {
 
     private static final String INELIGIBLE = "ineligible";
 
     private final Eligibility eligibility;
+    private final SaleEvents events;
     private final AdmissionService admissions;
     private final EntryResults results;
 
@@ -30,11 +34,13 @@ public class EnterEventHandler {
 
     EnterEventHandler(
             Eligibility eligibility,
+            SaleEvents events,
             AdmissionService admissions,
             EntryResults results,
             FreshIds ids,
             Clock clock) {
         this.eligibility = eligibility;
+        this.events = events;
         this.admissions = admissions;
         this.results = results;
 
@@ -46,7 +52,7 @@ public class EnterEventHandler {
     ///
     /// @return empty if the customer is not eligible
     public Optional<AdmissionResult> handle(EnterEvent entry) {
-        return isForPool(entry)
+        return forPool(List.of(entry)).test(entry)
                 ? Optional.of(
                         told(entry, admissions.enter(entry.event().id().value(), arrival(entry))))
                 : refuse(entry);
@@ -56,18 +62,42 @@ public class EnterEventHandler {
     ///
     /// @return one for each entry; empty if its customer is not eligible
     public List<Optional<Attempt>> handleAll(EventId event, List<EnterEvent> entries) {
-        var arrivals = entries.stream().filter(this::isForPool).map(this::arrival).toList();
+        var isForPool = forPool(entries);
+        var arrivals = entries.stream().filter(isForPool).map(this::arrival).toList();
         var attempts = admissions.attempt(event.value(), arrivals).iterator();
         return entries.stream()
                 .map(entry ->
-                        isForPool(entry)
+                        isForPool.test(entry)
                                 ? Optional.of(told(entry, attempts.next()))
                                 : refuse(entry).<Attempt>map(Attempt.Decided::new))
                 .toList();
     }
 
-    private boolean isForPool(EnterEvent entry) {
-        return entry.event().status() == EventStatus.OPEN && isEligible(entry);
+    /// Tells which of these entries of one event go on to its pool.
+    private Predicate<EnterEvent> forPool(List<EnterEvent> entries) {
+        var buyers = earlierBuyers(entries);
+        return entry ->
+                entry.event().status() == EventStatus.OPEN
+                        && isEligible(entry)
+                        && (isAccountAdmitted(entry) || buyers.contains(entry.customerId()));
+    }
+
+    private static boolean isAccountAdmitted(EnterEvent entry) {
+        return entry.event().plan().safeguards().admitsAccount(entry.confirmedAt());
+    }
+
+    /// Asks only about customers whose entry depends on it.
+    private Set<CustomerId> earlierBuyers(List<EnterEvent> entries) {
+        var asked =
+                entries.stream()
+                        .filter(it ->
+                                it.event().plan().safeguards().boughtBefore() != null
+                                        && !isAccountAdmitted(it))
+                        .map(EnterEvent::customerId)
+                        .toList();
+        return asked.isEmpty()
+                ? Set.of()
+                : events.buyersBefore(entries.getFirst().event().createdAt(), asked);
     }
 
     /// Returns empty if the event is open, and the customer is not eligible.
@@ -105,7 +135,9 @@ public class EnterEventHandler {
                 entry.key(),
                 entry.quantity(),
                 entry.ticket(),
-                entry.event().waves().of(entry.grade()));
+                entry.event().waves().of(entry.grade()),
+                entry.arrivedAt(),
+                entry.event().plan().safeguards().lottery());
     }
 
     /// What the customer is told, which is also published.
@@ -158,6 +190,7 @@ public class EnterEventHandler {
             case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.EVENT_NOT_OPEN;
             case AdmissionResult.Closed _ -> EntryOutcome.EVENT_CLOSED;
             case AdmissionResult.InWaitingRoom _,
+                    AdmissionResult.InLottery _,
                     AdmissionResult.TooMany _,
                     AdmissionResult.KeyReused _,
                     AdmissionResult.UnknownTicket _,

@@ -29,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,8 +75,17 @@ class EventAdmissions implements PoolOwner {
         this.clock = clock;
     }
 
+    /// Refuses customers who have deleted their accounts, for example while they were in a lottery.
     @Override
-    public Map<Admission, String> admitted(List<Admission> admissions) {
+    public Map<Admission, String> admitted(List<Admission> all) {
+        var former =
+                events.formerCustomers(
+                        all.stream().map(it -> new CustomerId(it.person())).toList());
+        Map<Admission, String> refused =
+                all.stream()
+                        .filter(it -> former.contains(new CustomerId(it.person())))
+                        .collect(Collectors.toMap(it -> it, _ -> "FORMER_CUSTOMER"));
+        var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
         var now = clock.instant();
         orders.place(admissions.stream().map(admission -> order(admission, now)).toList());
         // The others were admitted at once and got the result in the response.
@@ -83,7 +93,7 @@ class EventAdmissions implements PoolOwner {
         tell(served, "ADMITTED", now);
         AfterCommit.run(
                 () -> served.forEach(admission -> results.publish(admission(admission, now))));
-        return Map.of();
+        return refused;
     }
 
     private Order order(Admission admission, Instant now) {

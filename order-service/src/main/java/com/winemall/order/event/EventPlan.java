@@ -1,5 +1,6 @@
 package com.winemall.order.event;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.ProductId;
 import java.time.Duration;
@@ -29,7 +30,8 @@ public record EventPlan(
         boolean waitingLine,
         @Nullable Integer arrivalsPerSecond,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Tier> tiers,
-        @Nullable Duration paymentWindow) {
+        @Nullable Duration paymentWindow,
+        @JsonIgnore Safeguards safeguards) {
 
     public static final int QUANTITY_MAX = 1_000_000;
 
@@ -76,6 +78,7 @@ public record EventPlan(
                 waitingLine,
                 arrivalsPerSecond,
                 tiers,
-                window);
+                window,
+                safeguards);
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.order.event;
 
 import com.winemall.contracts.EventId;
+import com.winemall.firstcome.Lotteries;
 import com.winemall.firstcome.PoolState;
 import com.winemall.firstcome.Pools;
 import com.winemall.starter.FreshIds;
@@ -34,6 +35,7 @@ public class RunEventHandler {
     private final SaleEvents events;
     private final EventCache cache;
     private final Pools pools;
+    private final Lotteries lotteries;
     private final Outbox outbox;
     private final EventTimes times;
     private final TransactionOperations transaction;
@@ -44,6 +46,7 @@ public class RunEventHandler {
             SaleEvents events,
             EventCache cache,
             Pools pools,
+            Lotteries lotteries,
             Outbox outbox,
             EventTimes times,
             TransactionOperations transaction,
@@ -52,6 +55,7 @@ public class RunEventHandler {
         this.events = events;
         this.cache = cache;
         this.pools = pools;
+        this.lotteries = lotteries;
         this.outbox = outbox;
         this.times = times;
         this.transaction = transaction;
@@ -63,6 +67,7 @@ public class RunEventHandler {
     public SaleEvent schedule(EventPlan plan) {
         var event = SaleEvent.scheduled(new EventId(ids.next()), plan, times, clock.instant());
         events.store(List.of(event));
+        lotteries.create(event.id().value());
         outbox.add(event.command());
         log.atInfo()
                 .addKeyValue("eventId", event.id())
@@ -87,8 +92,8 @@ public class RunEventHandler {
                 STOCK_TIMEOUT);
     }
 
-    /// Changes a plan. Once the units are allotted, seconds before the start, only the end and the
-    /// payment window can change, and the quantity can grow: customers have seen the rest.
+    /// Changes a plan. Once the units are allotted, seconds before the lottery, only the end and
+    /// the payment window can change, and the quantity can grow: customers have seen the rest.
     ///
     /// @param change of the current plan; if it throws, the event stays as it is
     public Optional<Outcome> change(EventId id, UnaryOperator<EventPlan> change) {
@@ -191,7 +196,11 @@ public class RunEventHandler {
         if (event.status() != EventStatus.OPEN) {
             return openAsSoonAsPossible(event, now);
         }
-        return isPaused(event) ? new Outcome.WrongStatus(event) : new Outcome.NoAnswer(event);
+        // Customers have been told until when they can enter the lottery.
+        boolean isLotteryOpen = event.opensAt().isAfter(now.plus(times.allotmentLead()));
+        return isLotteryOpen || isPaused(event)
+                ? new Outcome.WrongStatus(event)
+                : new Outcome.NoAnswer(event);
     }
 
     private boolean isPaused(SaleEvent event) {

@@ -10,6 +10,7 @@ import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.firstcome.Lottery;
 import com.winemall.starter.messaging.Outgoing;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,9 +76,10 @@ public record SaleEvent(
         return new SaleEvent(id, plan, status, opensAt, allotments, has, due, createdAt);
     }
 
-    /// When its earmarked units become its allotment.
+    /// When its earmarked units become its allotment, so that its pool is ready for the lottery.
     public Instant allotsAt(EventTimes times) {
-        return plan.startsAt().minus(times.allotmentLead());
+        var widening = plan.safeguards().lottery().minus(Lottery.WINDOW_MIN);
+        return plan.startsAt().minus(widening).minus(times.allotmentLead());
     }
 
     private Instant retryAt(EventTimes times, Instant now) {

@@ -1,5 +1,6 @@
 package com.winemall.order.event;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import java.time.Instant;
 import java.util.Collection;
@@ -40,6 +41,13 @@ public interface SaleEvents {
 
     /// Whether a customer was ever admitted or queued, as far as admissions are stored.
     boolean hasCustomers(EventId id);
+
+    /// Those of the customers who have an order from before this time that is paid, and neither
+    /// refunded nor on hold.
+    Set<CustomerId> buyersBefore(Instant time, Collection<CustomerId> among);
+
+    /// Those of the customers who have deleted their accounts.
+    Set<CustomerId> formerCustomers(Collection<CustomerId> among);
 
     /// Whether an allocation is to pass its rest on to the event.
     boolean isHeir(EventId id);

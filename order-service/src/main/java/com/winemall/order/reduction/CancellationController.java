@@ -17,6 +17,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -57,6 +58,7 @@ class CancellationController {
         this.idempotency = idempotency;
     }
 
+    @Operation(summary = "Cancel an order, or some of its bottles")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(

@@ -16,6 +16,7 @@ import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -69,6 +70,7 @@ class RefundController {
         this.idempotency = idempotency;
     }
 
+    @Operation(summary = "Refund bottles or an amount")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -111,6 +113,7 @@ class RefundController {
     /// The refunds of an order, for its customer and for staff.
     ///
     /// @param all also the refund of what was left when the order ended
+    @Operation(summary = "List the refunds of an order")
     @GetMapping
     List<RefundView> refunds(
             Caller caller,

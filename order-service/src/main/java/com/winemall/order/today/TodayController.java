@@ -4,6 +4,7 @@ import com.winemall.order.payment.statement.MoneyMovements;
 import com.winemall.order.payment.statement.MoneyMovements.Sales;
 import com.winemall.order.spreadsheet.Days;
 import com.winemall.settings.ConsumerLaw;
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,6 +28,7 @@ class TodayController {
         this.clock = clock;
     }
 
+    @Operation(summary = "Get the day's sales, and what is to be packed")
     @GetMapping("/api/today")
     Today today() {
         var day = LocalDate.ofInstant(clock.instant(), law.zone());

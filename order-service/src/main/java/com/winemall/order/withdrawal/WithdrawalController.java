@@ -12,6 +12,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -47,6 +48,7 @@ class WithdrawalController {
         this.orders = orders;
     }
 
+    @Operation(summary = "List the returns of an order")
     @GetMapping("/api/orders/{id}/withdrawals")
     OfOrder ofOrder(Caller caller, @PathVariable UUID id) {
         var order =
@@ -56,6 +58,7 @@ class WithdrawalController {
         return new OfOrder(handler.periodOf(order).end(), withdrawals.of(order.id()));
     }
 
+    @Operation(summary = "Announce that bottles are given back")
     @PostMapping("/api/orders/{id}/withdrawals")
     @ResponseStatus(HttpStatus.CREATED)
     Withdrawal request(Caller caller, @PathVariable UUID id, @Valid @RequestBody Bottles body) {
@@ -68,6 +71,7 @@ class WithdrawalController {
     }
 
     /// For staff, oldest first.
+    @Operation(summary = "List the returns of all orders")
     @GetMapping("/api/withdrawals")
     PageOf<Withdrawal> all(
             @RequestParam(defaultValue = "REQUESTED") Status status, @Valid Paging paging) {
@@ -75,12 +79,14 @@ class WithdrawalController {
     }
 
     /// Staff have the bottles.
+    @Operation(summary = "Receive returned bottles, and refund them")
     @PostMapping("/api/withdrawals/{id}/receipt")
     Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody Receipt body) {
         return done(handler.takeBack(id, body.restock()));
     }
 
     /// The customer keeps the bottles, or staff cannot take them back.
+    @Operation(summary = "End a return without a refund")
     @DeleteMapping("/api/withdrawals/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void end(Caller caller, @PathVariable UUID id) {

@@ -181,6 +181,8 @@ class PossibleOrdersTest {
                 locked -> locked.fulfilment().ship(twoParcels),
                 locked -> locked.fulfilment().withdrawShipment(),
                 locked -> locked.fulfilment().deliver(),
+                locked -> locked.fulfilment().holdForReview(),
+                locked -> locked.fulfilment().endReview(),
                 locked ->
                         locked.reductions()
                                 .refund(new ReduceOrder(first, null, "cork", "Sorry.", true)),

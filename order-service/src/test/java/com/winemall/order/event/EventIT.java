@@ -1045,6 +1045,18 @@ class EventIT {
                                 lines.get(2)));
         assertThat(verifier.verify(swapped, second))
                 .contains("line 2 came before the one above it");
+        for (var change :
+                Map.of("\"units\":1", "\"units\":2", "\"admittedAt\":\"2", "\"admittedAt\":\"3")
+                        .entrySet()) {
+            var changed =
+                    verifier.linked(
+                            List.of(
+                                    lines.get(0),
+                                    lines.get(1).replace(change.getKey(), change.getValue()),
+                                    lines.get(2)));
+            assertThat(verifier.verify(changed, second))
+                    .containsPattern("the receipt has (other units|another time)");
+        }
     }
 
     // Invalid requests.
@@ -1074,6 +1086,9 @@ class EventIT {
                         "{'perCustomer':1000}",
                         "{'waitingLine':'perhaps'}",
                         "{'arrivalsPerSecond':-1}",
+                        "{'safeguards':{'lotteryWindow':'PT0S'}}",
+                        "{'safeguards':{'lotteryWindow':'PT11M'}}",
+                        "{'safeguards':{'confirmedBefore':'2200-01-01T00:00:00Z'}}",
                         "{'paymentWindow':'PT0S'}",
                         "{'paymentWindow':'P31D'}",
                         "{'paymentWindow':'a day'}");

@@ -80,6 +80,11 @@ final class EventPlanJson {
         return this;
     }
 
+    EventPlanJson safeguard(String name, Object value) {
+        body.withObjectProperty("safeguards").putPOJO(name, value);
+        return this;
+    }
+
     EventPlanJson waitingLine() {
         body.put("waitingLine", true);
         return this;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -60,10 +61,12 @@ final class LogVerifier {
     }
 
     /// @return the output, errors included
-    String verify(String log, String receipt) throws IOException, InterruptedException {
+    String verify(String log, String receipt, String... lotteryHash)
+            throws IOException, InterruptedException {
         var admissions = Files.writeString(directory.resolve("admissions.ndjson"), log);
-        var process =
-                new ProcessBuilder(
+        var command =
+                new ArrayList<>(
+                        List.of(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
@@ -72,9 +75,9 @@ final class LogVerifier {
                                 event,
                                 admissions.toString(),
                                 receipt,
-                                keys.toString())
-                        .redirectErrorStream(true)
-                        .start();
+                                keys.toString()));
+        command.addAll(List.of(lotteryHash));
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("has ended").isTrue();
         return output;

@@ -40,7 +40,8 @@ class SaleEventTest {
                     false,
                     null,
                     List.of(),
-                    null);
+                    null,
+                    Safeguards.NONE);
 
     private final SaleEvent planned =
             SaleEvent.scheduled(
@@ -182,7 +183,8 @@ class SaleEventTest {
                         PLAN.waitingLine(),
                         PLAN.arrivalsPerSecond(),
                         List.of(tiers),
-                        null);
+                        null,
+                        Safeguards.NONE);
         return planned.replanned(plan, TIMES, planned.createdAt());
     }
 

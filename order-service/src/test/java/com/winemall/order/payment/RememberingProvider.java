@@ -62,6 +62,7 @@ public final class RememberingProvider implements PaymentProvider {
     private final Map<OrderId, RefundAnswer> refundAnswers = new HashMap<>();
     private final Map<OrderId, List<Dispute>> disputes = new HashMap<>();
     private final Map<OrderId, PaymentMode> modes = new HashMap<>();
+    private final Map<OrderId, String> cards = new HashMap<>();
     private @Nullable String reference;
     private boolean down;
     private boolean chargesAtOnce;
@@ -240,6 +241,15 @@ public final class RememberingProvider implements PaymentProvider {
 
     public synchronized void dispute(OrderId order, Dispute dispute) {
         disputes.put(order, List.of(dispute));
+    }
+
+    public synchronized void paysWith(OrderId order, String card) {
+        cards.put(order, card);
+    }
+
+    @Override
+    public synchronized CardLookup cardOf(Charge charge) {
+        return down ? new Unknown("down") : new CardFound(cards.get(charge.orderId()));
     }
 
     /// The shop has other keys now.

@@ -3,6 +3,8 @@ package com.winemall.product.catalogue;
 import com.winemall.product.ProductProblem;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.time.Duration;
 import java.util.UUID;
 import org.springframework.http.CacheControl;
@@ -35,6 +37,7 @@ class PhotoController {
         this.jdbc = jdbc;
     }
 
+    @Operation(summary = "Upload the photo of a wine")
     @PutMapping(consumes = "image/*")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void replace(@PathVariable UUID id, @RequestBody byte[] file) {
@@ -59,6 +62,7 @@ class PhotoController {
         }
     }
 
+    @Operation(summary = "Remove the photo of a wine")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(@PathVariable UUID id) {
@@ -66,6 +70,8 @@ class PhotoController {
     }
 
     /// @param hash of the photo, as in the product's `photo`
+    @Operation(summary = "Get the photo of a wine")
+    @SecurityRequirements
     @GetMapping(
             path = "/{hash}",
             produces = {MediaType.IMAGE_JPEG_VALUE, MediaType.IMAGE_PNG_VALUE})

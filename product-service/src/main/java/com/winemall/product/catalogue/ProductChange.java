@@ -62,7 +62,7 @@ record ProductChange(
         @Nullable Optional<@Pattern(regexp = ProductChange.NOT_BLANK) @Size(max = 60) String> sku)
         implements Patch {
 
-    static final String NOT_BLANK = "(?s).*\\S.*";
+    static final String NOT_BLANK = "[\\s\\S]*\\S[\\s\\S]*";
 
     /// Changes a product to what is entered; its stock stays.
     static ProductChange to(NewProduct product) {

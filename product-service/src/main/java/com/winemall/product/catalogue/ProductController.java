@@ -14,9 +14,11 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -73,6 +75,8 @@ class ProductController {
         this.clock = clock;
     }
 
+    @Operation(summary = "Search the wines")
+    @SecurityRequirements
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     FoundProducts search(@Valid ProductSearch search, @Valid Paging paging) {
         if (!ProductQueries.canSortBy(search.sort())) {
@@ -86,11 +90,14 @@ class ProductController {
         return queries.find(search, paging, clock.instant());
     }
 
+    @Operation(summary = "Get a wine")
+    @SecurityRequirements
     @GetMapping("/{id}")
     Product one(@PathVariable UUID id) {
         return found(new ProductId(id));
     }
 
+    @Operation(summary = "Add a wine")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -109,6 +116,7 @@ class ProductController {
         return ResponseEntity.created(URI.create("/api/products/" + id)).body(found(id));
     }
 
+    @Operation(summary = "Change a wine")
     @PatchMapping("/{id}")
     ChangedProduct change(@PathVariable UUID id, @Valid @RequestBody ProductChange body) {
         var productId = new ProductId(id);
@@ -128,6 +136,7 @@ class ProductController {
                 Boolean.FALSE.equals(body.forSale()) ? openOrders.all(productId) : null);
     }
 
+    @Operation(summary = "Delete a wine that was never ordered")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(@PathVariable UUID id) {

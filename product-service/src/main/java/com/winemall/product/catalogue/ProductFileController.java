@@ -7,6 +7,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -45,6 +46,7 @@ class ProductFileController {
     }
 
     /// @param dryRun whether to tell only what would happen; nothing is stored under the key, then
+    @Operation(summary = "Import a file of wines")
     @PostMapping(path = "/imports", consumes = "text/csv")
     @TakesIdempotencyKey
     @ApiResponse(

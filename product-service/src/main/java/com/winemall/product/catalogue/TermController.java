@@ -1,6 +1,8 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -30,12 +32,16 @@ class TermController {
         this.clock = clock;
     }
 
+    @Operation(summary = "List the translated countries, regions and grapes")
+    @SecurityRequirements
     @GetMapping("/terms")
     Terms terms() {
         return new Terms(TermList.COUNTRIES.all(), TermList.REGIONS.all(), TermList.GRAPES.all());
     }
 
     /// The countries that the shop has wines from.
+    @Operation(summary = "List the countries that the shop has wines from")
+    @SecurityRequirements
     @GetMapping("/countries")
     List<Term> countries() {
         return queries.countries().stream()
@@ -45,6 +51,8 @@ class TermController {
                 .toList();
     }
 
+    @Operation(summary = "Suggest terms and wines for the beginning of a search")
+    @SecurityRequirements
     @GetMapping("/suggestions")
     Suggestions suggestions(@Valid Typed typed) {
         var words = SearchText.words(typed.q());

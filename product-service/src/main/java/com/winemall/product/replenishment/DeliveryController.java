@@ -2,6 +2,8 @@ package com.winemall.product.replenishment;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -24,6 +26,8 @@ class DeliveryController {
         this.counting = counting;
     }
 
+    @Operation(summary = "Receive the factory's signed report of a delivery")
+    @SecurityRequirements
     @PostMapping("/api/factory/deliveries")
     @ResponseStatus(HttpStatus.ACCEPTED)
     DeliveryNotice deliver(@Valid @RequestBody DeliveryNotice body) {

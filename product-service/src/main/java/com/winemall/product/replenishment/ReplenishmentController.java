@@ -4,6 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.product.replenishment.Replenishment.Status;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ class ReplenishmentController {
         this.replenishments = replenishments;
     }
 
+    @Operation(summary = "List the requests to the factory")
     @GetMapping("/api/replenishments")
     PageOf<Replenishment> list(
             @RequestParam @Nullable Status status,

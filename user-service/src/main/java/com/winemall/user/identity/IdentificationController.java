@@ -6,6 +6,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.Profile;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
@@ -34,6 +35,7 @@ class IdentificationController {
     }
 
     /// How the member's browser opens the agency's window.
+    @Operation(summary = "Get the parameters for the identification agency's window")
     @GetMapping("/api/users/me/identification")
     IdentificationWindow window(Caller caller) {
         return agency.map(it -> new IdentificationWindow(it.window(caller.id())))
@@ -41,6 +43,7 @@ class IdentificationController {
     }
 
     /// The agency is asked without a database connection.
+    @Operation(summary = "Prove the member's age")
     @PostMapping("/api/users/me/identification")
     Profile identify(Caller caller, @Valid @RequestBody Identification body) {
         var answer =

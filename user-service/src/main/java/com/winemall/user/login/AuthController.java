@@ -5,6 +5,8 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.session.Sessions;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -30,16 +32,22 @@ class AuthController {
         this.sessions = sessions;
     }
 
+    @Operation(summary = "Log in with a password, and get tokens")
+    @SecurityRequirements
     @PostMapping("/login")
     TokenPair login(@Valid @RequestBody Credentials body, HttpServletRequest request) {
         return handler.login(body, ClientNetwork.of(request));
     }
 
+    @Operation(summary = "Exchange a refresh token for new tokens")
+    @SecurityRequirements
     @PostMapping("/refresh")
     TokenPair refresh(@Valid @RequestBody RefreshToken body) {
         return handler.refresh(body.refreshToken(), false);
     }
 
+    @Operation(summary = "End the login of a refresh token")
+    @SecurityRequirements
     @PostMapping("/logout")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void logout(@Valid @RequestBody RefreshToken body) {

@@ -12,6 +12,8 @@ import com.winemall.user.member.PersonName;
 import com.winemall.user.oidc.Authorization;
 import com.winemall.user.oidc.Providers;
 import com.winemall.user.password.PasswordLength;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
@@ -57,6 +59,8 @@ class ProviderController {
         this.cookies = cookies;
     }
 
+    @Operation(summary = "List the login providers")
+    @SecurityRequirements
     @GetMapping("/api/login-providers")
     List<LoginProvider> loginProviders() {
         return providers.all().stream()
@@ -64,6 +68,8 @@ class ProviderController {
                 .toList();
     }
 
+    @Operation(summary = "Begin a login at a provider")
+    @SecurityRequirements
     @PostMapping("/api/session/providers/{id}")
     ProviderPage beginAtProvider(
             @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {
@@ -72,6 +78,8 @@ class ProviderController {
         return new ProviderPage(authorization.url().value());
     }
 
+    @Operation(summary = "Finish a login at a provider")
+    @SecurityRequirements
     @PostMapping("/api/session/providers/{id}/code")
     ProviderLogin returnFromProvider(
             @PathVariable String id,
@@ -98,6 +106,8 @@ class ProviderController {
                 identity.email());
     }
 
+    @Operation(summary = "Create an account for a provider's login")
+    @SecurityRequirements
     @PostMapping("/api/session/sign-up")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void signUpWithProvider(
@@ -109,6 +119,8 @@ class ProviderController {
         logIn(request, response, tokens);
     }
 
+    @Operation(summary = "Link a provider's login to an existing account")
+    @SecurityRequirements
     @PostMapping("/api/session/link")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void linkProvider(
@@ -121,11 +133,13 @@ class ProviderController {
         logIn(request, response, handler.link(token, verified));
     }
 
+    @Operation(summary = "List the providers that are linked to the account")
     @GetMapping("/api/users/me/providers")
     List<ProviderLink> providerLinks(Caller caller) {
         return links.of(caller.id());
     }
 
+    @Operation(summary = "Unlink a provider from the account")
     @DeleteMapping("/api/users/me/providers/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unlinkProvider(

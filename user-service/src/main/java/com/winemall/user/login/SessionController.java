@@ -4,6 +4,8 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.session.Sessions;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
@@ -30,6 +32,8 @@ class SessionController {
         this.cookies = cookies;
     }
 
+    @Operation(summary = "Log a browser in with a password")
+    @SecurityRequirements
     @PostMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void login(
@@ -42,6 +46,8 @@ class SessionController {
     }
 
     /// Two tabs may refresh at once, and a response may be lost: neither ends the login.
+    @Operation(summary = "Renew the login of a browser")
+    @SecurityRequirements
     @PostMapping("/refresh")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void refresh(HttpServletRequest request, HttpServletResponse response) {
@@ -55,6 +61,8 @@ class SessionController {
         }
     }
 
+    @Operation(summary = "Log a browser out")
+    @SecurityRequirements
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void logout(HttpServletRequest request, HttpServletResponse response) {

@@ -27,6 +27,7 @@ class ConfirmEmailHandler {
     private final Members members;
     private final PasswordVerifier verifier;
     private final EmailTokens tokens;
+    private final MailboxQuota quota;
     private final FormerMailboxes mailboxes;
     private final MemberEvents events;
     private final Clock clock;
@@ -35,12 +36,14 @@ class ConfirmEmailHandler {
             Members members,
             PasswordVerifier verifier,
             EmailTokens tokens,
+            MailboxQuota quota,
             FormerMailboxes mailboxes,
             MemberEvents events,
             Clock clock) {
         this.members = members;
         this.verifier = verifier;
         this.tokens = tokens;
+        this.quota = quota;
         this.mailboxes = mailboxes;
         this.events = events;
         this.clock = clock;
@@ -96,6 +99,7 @@ class ConfirmEmailHandler {
         var previous = member.email().equals(email.value()) ? null : member.email();
         var request =
                 tokens.create(member.id(), Purpose.CONFIRM_EMAIL, email.value())
+                        .filter(_ -> quota.take(email))
                         .map(token ->
                                 new EmailConfirmationRequested(
                                         member.id(),
@@ -121,6 +125,7 @@ class ConfirmEmailHandler {
 
     /// @param member locked, or new
     void confirm(Member member, EmailAddress email) {
+        members.claim(member, email);
         boolean changed = !member.email().equals(email.value());
         if (!member.emailConfirmed() && mailboxes.include(email)) {
             // Access tokens have whole seconds.
@@ -128,7 +133,7 @@ class ConfirmEmailHandler {
         } else if (member.emailConfirmed() && changed) {
             mailboxes.add(new EmailAddress(member.email()));
         }
-        member.confirmEmail(email);
+        member.confirmEmail(email, clock.instant());
         members.update(member);
         if (changed) {
             tokens.deleteAll(member.id());

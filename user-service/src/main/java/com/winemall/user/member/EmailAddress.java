@@ -38,6 +38,15 @@ public record EmailAddress(String value) {
         return key().replaceFirst("\\+[^@]*", "");
     }
 
+    /// Where the mails probably arrive: Gmail ignores dots, too. Other providers do not, so this is
+    /// a reason to look, and none to refuse an account.
+    public String probableMailbox() {
+        var parts = mailbox().split("@", 2);
+        return parts[0].replace(".", "")
+                + "@"
+                + (parts[1].equals("googlemail.com") ? "gmail.com" : parts[1]);
+    }
+
     @Override
     public String toString() {
         return "(e-mail address)";

@@ -11,6 +11,7 @@ import com.winemall.user.password.Passwords;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class Member {
     /// The address without its tag, once confirmed. Unique: one mailbox confirms one account.
     private @Nullable String confirmedMailbox;
 
+    private @Nullable Instant confirmedAt;
     private boolean adult;
 
     /// HMAC of what the identification agency calls the person.
@@ -70,6 +72,7 @@ public final class Member {
         this.role = Role.valueOf(row.getString("role"));
         this.emailConfirmed = row.getBoolean("email_confirmed");
         this.confirmedMailbox = row.getString("confirmed_mailbox");
+        this.confirmedAt = instantOrNull(row, "confirmed_at");
         this.adult = row.getBoolean("adult");
         this.identityHash = row.getBytes("identity_hash");
         this.period =
@@ -113,6 +116,12 @@ public final class Member {
 
     public boolean emailConfirmed() {
         return emailConfirmed;
+    }
+
+    /// When an address was first confirmed; null if none is. Members who needed no confirmation, or
+    /// are from before this was stored, count from their sign-up.
+    public @Nullable Instant confirmedAt() {
+        return emailConfirmed ? Objects.requireNonNullElse(confirmedAt, createdAt) : null;
     }
 
     public boolean adult() {
@@ -182,7 +191,8 @@ public final class Member {
     }
 
     /// @param confirmed replaces the current address if it is another one
-    void confirmEmail(EmailAddress confirmed) {
+    void confirmEmail(EmailAddress confirmed, Instant now) {
+        confirmedAt = emailConfirmed ? confirmedAt : now;
         email = confirmed.value();
         emailConfirmed = true;
         confirmedMailbox = confirmed.mailbox();

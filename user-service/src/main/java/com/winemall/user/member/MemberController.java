@@ -13,16 +13,17 @@ import com.winemall.user.member.UpdateProfileHandler.UpdateProfile;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.session.Sessions;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -63,6 +64,7 @@ class MemberController {
     private final PasswordVerifier verifier;
     private final Passwords passwords;
     private final Sessions sessions;
+    private final ProofsOfWork proofs;
     private final Idempotency idempotency;
 
     MemberController(
@@ -74,6 +76,7 @@ class MemberController {
             PasswordVerifier verifier,
             Passwords passwords,
             Sessions sessions,
+            ProofsOfWork proofs,
             Idempotency idempotency) {
         this.members = members;
         this.registerMembers = registerMembers;
@@ -83,11 +86,14 @@ class MemberController {
         this.verifier = verifier;
         this.passwords = passwords;
         this.sessions = sessions;
+        this.proofs = proofs;
         this.idempotency = idempotency;
     }
 
     /// The password is hashed before the transaction, which holds a database connection. An address
     /// that is taken needs no hash; nor does a repeated request.
+    @Operation(summary = "Sign up")
+    @SecurityRequirements
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -95,6 +101,7 @@ class MemberController {
             content = @Content(schema = @Schema(implementation = Profile.class)))
     ResponseEntity<?> signUp(@Valid @RequestBody SignUp body, HttpServletRequest request) {
         var email = new EmailAddress(body.email());
+        proofs.require(email, body.proof());
         var hash =
                 members.findByEmailKey(email.key()).isPresent()
                         ? null
@@ -127,6 +134,7 @@ class MemberController {
     }
 
     /// For staff: the customer who writes to the shop from this address.
+    @Operation(summary = "Find a member by e-mail address")
     @GetMapping
     List<Profile> find(@RequestParam String email) {
         return members.findByEmailKey(email.toLowerCase(Locale.ROOT)).stream()
@@ -135,12 +143,14 @@ class MemberController {
     }
 
     /// For staff: a customer who calls, by parts of the name or the address.
+    @Operation(summary = "Search for members by name or address")
     @GetMapping("/search")
     List<Profile> search(@Valid MemberSearch words) {
         return members.search(words.q(), FOUND_MAX).stream().map(Profile::of).toList();
     }
 
     /// For lists of customers, which are too long for a query string. Unknown ones are left out.
+    @Operation(summary = "Look up many members at once")
     @PostMapping("/lookups")
     List<Profile> lookUp(@Valid @RequestBody Lookup body) {
         var keys =
@@ -152,6 +162,7 @@ class MemberController {
                 .toList();
     }
 
+    @Operation(summary = "Get the member's profile")
     @GetMapping("/me")
     Profile own(Caller caller) {
         return members.findById(caller.id().value())
@@ -159,6 +170,7 @@ class MemberController {
                 .orElseThrow(AccountDeleted::new);
     }
 
+    @Operation(summary = "List the member's logins")
     @GetMapping("/me/logins")
     List<Sessions.Login> logins(Caller caller) {
         return sessions.of(caller.id());
@@ -166,6 +178,7 @@ class MemberController {
 
     /// For the member, and for staff, who compare the name with an identity document when they hand
     /// an order over.
+    @Operation(summary = "Get a member")
     @GetMapping("/{id}")
     Profile one(Caller caller, @PathVariable UUID id) {
         return members.findById(id)
@@ -176,6 +189,7 @@ class MemberController {
                                 CommonProblem.NOT_FOUND, "No member has the id " + id));
     }
 
+    @Operation(summary = "Change the member's name, language or password")
     @PatchMapping("/me")
     Profile update(
             Caller caller, @Valid @RequestBody UpdateProfile update, HttpServletRequest request) {
@@ -191,27 +205,25 @@ class MemberController {
 
     /// Changes the address once the new one is confirmed. With the current one, sends its link
     /// again.
+    @Operation(summary = "Ask to change the member's e-mail address")
     @PostMapping("/me/email")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void changeEmail(
-            Caller caller, @Valid @RequestBody ChangeEmail body, HttpServletRequest request) {
+            Caller caller,
+            @AuthenticationPrincipal Jwt token,
+            @Valid @RequestBody ChangeEmail body,
+            HttpServletRequest request) {
         var email = new EmailAddress(body.email());
         if (body.password() != null) {
             confirmEmail.request(verifier.verify(caller, body.password(), request), email);
-        } else if (!confirmEmail.correct(caller.id(), email, providerLogin())) {
+        } else if (!confirmEmail.correct(
+                caller.id(), email, token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM))) {
             throw ProblemException.invalid("password", "must not be null");
         }
     }
 
-    /// The token is no parameter, because springdoc would describe its fields as a query.
-    private static @Nullable Instant providerLogin() {
-        var login = SecurityContextHolder.getContext().getAuthentication();
-        return login != null && login.getPrincipal() instanceof Jwt token
-                ? token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM)
-                : null;
-    }
-
     /// Sends the link again that confirms the member's address.
+    @Operation(summary = "Send the confirmation link again")
     @PostMapping("/me/confirmations")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendLinkAgain(Caller caller) {
@@ -220,12 +232,15 @@ class MemberController {
         }
     }
 
+    @Operation(summary = "Confirm an e-mail address with the token of its link")
+    @SecurityRequirements
     @PostMapping("/confirmations")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void confirmEmail(@Valid @RequestBody Confirmation body) {
         confirmEmail.confirm(body.token());
     }
 
+    @Operation(summary = "Delete the member's account")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(Caller caller, @Valid @RequestBody Leave body, HttpServletRequest request) {
@@ -246,11 +261,13 @@ class MemberController {
 
     record Leave(@NotNull @PasswordLength(min = 1) Secret password) {}
 
+    /// @param proof of work, if the shop has asked for one
     record SignUp(
             @NotNull @MailAddress String email,
             @NotNull @PasswordLength Secret password,
             @NotNull @PersonName String name,
-            @Nullable Language locale) {
+            @Nullable Language locale,
+            @Nullable @Size(max = 1_000) String proof) {
 
         Language language() {
             return Objects.requireNonNullElse(locale, Language.KOREAN);

@@ -26,7 +26,7 @@ public class MemberEvents {
 
     /// @param changes each made a new version of its member
     void publish(UserEvent... changes) {
-        outbox.add(Stream.of(changes).map(change -> outgoing(change, change.version())).toList());
+        outbox.add(Stream.of(changes).map(change -> outgoing(change)).toList());
     }
 
     void publishChange(Member member) {
@@ -41,11 +41,12 @@ public class MemberEvents {
     }
 
     /// @param request does not change the member
-    public void publishRequest(UserEvent request) {
-        outbox.add(outgoing(request, ids.next()));
+    public void publishRequest(UserEvent.LinkRequest request) {
+        outbox.add(
+                Outgoing.to(Topics.USER_LINKS, request.customerId() + "/" + ids.next(), request));
     }
 
-    private static Outgoing outgoing(UserEvent event, Object suffix) {
-        return Outgoing.to(Topics.USER_EVENTS, event.customerId() + "/" + suffix, event);
+    private static Outgoing outgoing(UserEvent event) {
+        return Outgoing.to(Topics.USER_EVENTS, event.customerId() + "/" + event.version(), event);
     }
 }

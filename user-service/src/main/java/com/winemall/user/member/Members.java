@@ -26,7 +26,7 @@ public class Members {
             """
             select id, email, name, password_hash, locale, grade, role, email_confirmed,
                    confirmed_mailbox, adult, identity_hash, period_from, period_until, version,
-                   created_at
+                   created_at, confirmed_at
             from member
             """;
 
@@ -103,6 +103,10 @@ public class Members {
     ///
     /// @throws EmailTaken if one of the addresses belongs to a member
     void add(List<Member> members) {
+        claim(
+                members,
+                members.stream().map(member -> new EmailAddress(member.email())).toList(),
+                false);
         write(
                 jdbc.sql(
                                 """
@@ -132,6 +136,44 @@ public class Members {
                         .param("times", texts(members, Member::createdAt)));
     }
 
+    /// Reserves an address for a locked member who is about to confirm it, until the transaction
+    /// ends.
+    ///
+    /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
+    void claim(Member member, EmailAddress email) {
+        claim(List.of(member), List.of(email), true);
+    }
+
+    /// The constraints would refuse the same, but PostgreSQL would write the address into its log.
+    private void claim(List<Member> claimants, List<EmailAddress> emails, boolean isConfirmed) {
+        jdbc.sql(
+"""
+select pg_advisory_xact_lock(hashtextextended('mailbox ' || mailbox, 0))
+from (select distinct unnest(:mailboxes::text[]) as mailbox order by 1) as sorted
+""")
+                .param("mailboxes", texts(emails, EmailAddress::mailbox))
+                .query()
+                .listOfRows();
+        boolean isTaken =
+                jdbc.sql(
+"""
+select exists (select
+               from member
+               where id <> all(:ids::uuid[])
+                 and (email_key = any(:keys::text[])
+                      or :confirmed and confirmed_mailbox = any(:mailboxes::text[])))
+""")
+                        .param("ids", texts(claimants, Member::id))
+                        .param("keys", texts(emails, EmailAddress::key))
+                        .param("confirmed", isConfirmed)
+                        .param("mailboxes", texts(emails, EmailAddress::mailbox))
+                        .query(Boolean.class)
+                        .single();
+        if (isTaken) {
+            throw new EmailTaken();
+        }
+    }
+
     /// Stores a locked member as its next version.
     ///
     /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
@@ -144,7 +186,7 @@ public class Members {
                                     grade = :grade, role = :role, administrator = (:role = 'ADMIN'),
                                     email_confirmed = :confirmed, confirmed_mailbox = :mailbox,
                                     adult = :adult, identity_hash = :identity, period_from = :periodFrom,
-                                    version = :version
+                                    confirmed_at = :confirmedAt, version = :version
                                 where id = :id
                                 """)
                         .param("id", member.id().value())
@@ -158,6 +200,7 @@ public class Members {
                         .param("mailbox", member.confirmedMailbox())
                         .param("adult", member.adult())
                         .param("identity", member.identityHash())
+                        .param("confirmedAt", utc(member.confirmedAt()))
                         .param("periodFrom", utc(member.period().from()))
                         .param("version", member.incrementVersion()));
     }

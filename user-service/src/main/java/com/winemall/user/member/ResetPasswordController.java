@@ -9,6 +9,8 @@ import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.session.Sessions;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -33,6 +35,7 @@ class ResetPasswordController {
 
     private final Members members;
     private final EmailTokens tokens;
+    private final MailboxQuota quota;
     private final Passwords passwords;
     private final LoginAttempts attempts;
     private final Sessions sessions;
@@ -43,6 +46,7 @@ class ResetPasswordController {
     ResetPasswordController(
             Members members,
             EmailTokens tokens,
+            MailboxQuota quota,
             Passwords passwords,
             LoginAttempts attempts,
             Sessions sessions,
@@ -51,6 +55,7 @@ class ResetPasswordController {
             Clock clock) {
         this.members = members;
         this.tokens = tokens;
+        this.quota = quota;
         this.passwords = passwords;
         this.attempts = attempts;
         this.sessions = sessions;
@@ -60,6 +65,8 @@ class ResetPasswordController {
     }
 
     /// The response does not tell whether the address has an account.
+    @Operation(summary = "Ask for a link that resets a password")
+    @SecurityRequirements
     @PostMapping
     @ResponseStatus(HttpStatus.ACCEPTED)
     void request(@Valid @RequestBody Forgotten body) {
@@ -70,6 +77,8 @@ class ResetPasswordController {
 
     private void sendLink(Member member) {
         tokens.create(member.id(), Purpose.RESET_PASSWORD, member.email())
+                .filter(_ ->
+                        member.emailConfirmed() || quota.take(new EmailAddress(member.email())))
                 .map(token ->
                         new PasswordResetRequested(
                                 member.id(),
@@ -84,6 +93,8 @@ class ResetPasswordController {
     /// Ends all logins, and the wait after wrong passwords.
     ///
     /// @throws ProblemException `INVALID_LINK`
+    @Operation(summary = "Set a new password with the token of such a link")
+    @SecurityRequirements
     @PutMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(@Valid @RequestBody Reset body, HttpServletRequest request) {

@@ -9,6 +9,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// The number of characters of a password. The minimum is for new ones: a shorter one that is only
@@ -31,7 +32,7 @@ public @interface PasswordLength {
 
     Class<? extends Payload>[] payload() default {};
 
-    /// Counts Unicode code points.
+    /// Counts Unicode code points. Half of a surrogate pair is no character, and cannot be hashed.
     final class Validator implements ConstraintValidator<PasswordLength, Secret> {
 
         private int min;
@@ -55,7 +56,9 @@ public @interface PasswordLength {
         private static boolean fits(Secret password, int min, int max) {
             var text = password.value();
             int length = text.codePointCount(0, text.length());
-            return min <= length && length <= max;
+            return min <= length
+                    && length <= max
+                    && StandardCharsets.UTF_8.newEncoder().canEncode(text);
         }
     }
 }

@@ -9,6 +9,7 @@ import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -45,11 +46,13 @@ class SecondFactorController {
         this.passwords = passwords;
     }
 
+    @Operation(summary = "Find out whether the member has a second factor")
     @GetMapping(OWN)
     State state(Caller caller) {
         return new State(factors.isOn(caller.id()));
     }
 
+    @Operation(summary = "Begin to set up a second factor")
     @PostMapping(OWN)
     @ResponseStatus(HttpStatus.CREATED)
     Enrolment enrol(Caller caller, @Valid @RequestBody Password body, HttpServletRequest request) {
@@ -59,6 +62,7 @@ class SecondFactorController {
         return new Enrolment(Totp.base32(secret), uri, QrCode.of(uri));
     }
 
+    @Operation(summary = "Turn the second factor on with its first code")
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(Caller caller, @Valid @RequestBody Code body) {
         var member = members.findById(caller.id().value()).orElseThrow(AccountDeleted::new);
@@ -67,6 +71,7 @@ class SecondFactorController {
         return new RecoveryCodes(codes);
     }
 
+    @Operation(summary = "Turn the member's second factor off")
     @DeleteMapping(OWN)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(
@@ -77,6 +82,7 @@ class SecondFactorController {
     }
 
     /// For a member who has lost phone and recovery codes.
+    @Operation(summary = "Remove the second factor of a member of staff")
     @DeleteMapping("/api/staff/{id}/second-factor")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(Caller caller, @PathVariable UUID id) {

@@ -63,6 +63,8 @@ public class ServiceSecret {
         KNOWN_BROWSERS("HmacSHA256"),
         IDENTITIES("HmacSHA256"),
         MAILBOXES("HmacSHA256"),
+        MAILBOX_CLAIMS("HmacSHA256"),
+        PROOFS_OF_WORK("HmacSHA256"),
         SECOND_FACTORS("AES"),
         RECOVERY_CODES("HmacSHA256");
 

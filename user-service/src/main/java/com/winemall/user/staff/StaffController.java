@@ -14,6 +14,7 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
@@ -57,6 +58,7 @@ class StaffController {
     }
 
     /// In the order in which their accounts were created.
+    @Operation(summary = "List the staff")
     @GetMapping
     PageOf<StaffMember> staff(@Valid Paging paging) {
         var now = utc(clock.instant());
@@ -86,6 +88,7 @@ class StaffController {
     }
 
     /// Newest first.
+    @Operation(summary = "List who has changed whose role")
     @GetMapping("/changes")
     PageOf<RoleChange> changes(@Valid Paging paging) {
         var content =
@@ -112,6 +115,7 @@ class StaffController {
         return PageOf.of(content, paging, total);
     }
 
+    @Operation(summary = "Invite a member to the staff, or change a role")
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     StaffMember invite(Caller caller, @Valid @RequestBody Invitation body) {
@@ -131,12 +135,14 @@ class StaffController {
                 member.role() == body.role() ? Status.ACTIVE : Status.INVITED);
     }
 
+    @Operation(summary = "Accept an invitation to the staff")
     @PostMapping("/acceptances")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void accept(Caller caller, @Valid @RequestBody Acceptance body) {
         roles.accept(caller.id(), body.token());
     }
 
+    @Operation(summary = "Take a member's role away")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(Caller caller, @PathVariable UUID id) {

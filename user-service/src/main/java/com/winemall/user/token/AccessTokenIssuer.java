@@ -12,10 +12,14 @@ import com.winemall.tokens.Grade;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
+import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
+import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.Sessions;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,10 +32,14 @@ public class AccessTokenIssuer {
     /// The gateways refuse a token sooner if it is revoked.
     public static final Duration LIFETIME = Duration.ofMinutes(15);
 
+    private static final int MAILBOX_BYTES = 9;
+
     private final SigningKeyStore keys;
+    private final ServiceSecret secret;
     private final Clock clock;
 
-    AccessTokenIssuer(SigningKeyStore keys, Clock clock) {
+    AccessTokenIssuer(SigningKeyStore keys, ServiceSecret secret, Clock clock) {
+        this.secret = secret;
         this.keys = keys;
         this.clock = clock;
     }
@@ -52,7 +60,7 @@ public class AccessTokenIssuer {
         return issue(claims, LIFETIME);
     }
 
-    private static JWTClaimsSet.Builder claimsOf(Member member, Role role) {
+    private JWTClaimsSet.Builder claimsOf(Member member, Role role) {
         var claims =
                 new JWTClaimsSet.Builder()
                         .subject(member.id().toString())
@@ -60,8 +68,12 @@ public class AccessTokenIssuer {
                         .claim("locale", member.locale().code())
                         .claim(Revocation.VERSION_CLAIM, member.version())
                         .claim("roles", roles(role));
-        if (!member.emailConfirmed()) {
+        var confirmedAt = member.confirmedAt();
+        if (confirmedAt == null) {
             claims.claim("email_verified", false);
+        } else {
+            claims.claim("confirmed_at", Date.from(confirmedAt))
+                    .claim("mailbox", mailboxOf(member));
         }
         if (member.adult()) {
             claims.claim("adult", true);
@@ -77,6 +89,15 @@ public class AccessTokenIssuer {
             claims.claim(AccountPeriod.UNTIL, Date.from(period.until()));
         }
         return claims;
+    }
+
+    /// A keyed hash, so that services can compare mailboxes without learning an address.
+    private String mailboxOf(Member member) {
+        var hash =
+                secret.hmac(
+                        ServiceSecret.Purpose.MAILBOX_CLAIMS,
+                        new EmailAddress(member.email()).probableMailbox());
+        return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(hash, MAILBOX_BYTES));
     }
 
     /// Staff are customers, too.

@@ -1,5 +1,7 @@
 package com.winemall.user.token;
 
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.time.Duration;
 import java.util.Map;
 import org.springframework.http.CacheControl;
@@ -20,6 +22,8 @@ class KeyController {
         this.keys = keys;
     }
 
+    @Operation(summary = "Get the public keys of access tokens")
+    @SecurityRequirements
     @GetMapping("/.well-known/jwks.json")
     ResponseEntity<Map<String, Object>> published() {
         return ResponseEntity.ok().cacheControl(CACHING).body(keys.published().toJSONObject());

@@ -4,7 +4,9 @@ import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.signUpOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
@@ -18,13 +20,18 @@ import java.io.IOException;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 
 @UserServiceTest
 class ConfirmEmailIT {
@@ -64,6 +71,80 @@ class ConfirmEmailIT {
                             assertThat(request.email()).isEqualTo(member.email());
                             assertThat(request.previousEmail()).isNull();
                         });
+    }
+
+    @Test
+    void sign_ups_with_tags_cannot_flood_a_mailbox_or_lock_its_owner_out() {
+        var address = Api.anAddress();
+
+        long links =
+                IntStream.rangeClosed(0, MailboxQuota.LINKS_MAX)
+                        .mapToObj(tag ->
+                                api.post(
+                                                "/api/users",
+                                                Api.signUpOf(address.replace("@", "+" + tag + "@")))
+                                        .text("id"))
+                        .toList()
+                        .stream()
+                        .mapToLong(id -> events.tokens(id).size())
+                        .sum();
+
+        assertThat(links).isEqualTo(MailboxQuota.LINKS_MAX);
+        assertThat(events.tokens(api.aMember(address).id())).hasSize(1);
+    }
+
+    @Test
+    void a_token_tells_when_the_address_was_confirmed_and_which_mailbox_it_probably_has()
+            throws ParseException {
+        var one = api.aMember();
+        var dotted = api.aMember(one.email().replace("Anna", "An.na"));
+        clock.advance(Duration.ofMinutes(1));
+        List<JWTClaimsSet> tokens = new ArrayList<>();
+
+        for (var member : List.of(one, dotted, api.aMember())) {
+            confirm(events.tokens(member.id()).getFirst());
+            tokens.add(
+                    SignedJWT.parse(api.login(member.email(), Api.PASSWORD).text("accessToken"))
+                            .getJWTClaimsSet());
+        }
+
+        assertThat(tokens.getFirst().getDateClaim("confirmed_at"))
+                .isCloseTo(clock.instant(), 1_000);
+        assertThat(tokens.getFirst().getClaim("mailbox"))
+                .isEqualTo(tokens.get(1).getClaim("mailbox"))
+                .isNotEqualTo(tokens.get(2).getClaim("mailbox"));
+    }
+
+    /// PostgreSQL would write the address of a violated constraint into its log.
+    @Test
+    void a_taken_mailbox_is_refused_without_an_error_of_the_database(
+            @Autowired Members members,
+            @Autowired ConfirmEmailHandler confirming,
+            @Autowired TransactionOperations transaction) {
+        var owner = api.aMember();
+        confirm(events.tokens(owner.id()).getFirst());
+        var tagged = api.aMember(owner.email().replace("@", "+2@"));
+
+        transaction.executeWithoutResult(status -> {
+            var member = members.lock(UUID.fromString(tagged.id())).orElseThrow();
+            assertThatThrownBy(() -> confirming.confirm(member, new EmailAddress(tagged.email())))
+                    .isInstanceOf(EmailTaken.class);
+
+            assertThat(members.findById(member.id().value()))
+                    .as("an error would have aborted the transaction")
+                    .isPresent();
+            status.setRollbackOnly();
+        });
+    }
+
+    @Test
+    void a_password_that_is_not_text_is_refused() {
+        var body =
+                "{\"email\":\"%s\",\"name\":\"Anna\",\"password\":\"long enough \\ud800\"}"
+                        .formatted(Api.anAddress());
+
+        assertThat(api.post("/api/users", body).outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(api.post("/api/auth/login", body).status()).isBetween(400, 401);
     }
 
     @Test

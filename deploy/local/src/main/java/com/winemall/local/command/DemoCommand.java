@@ -8,12 +8,14 @@ import com.winemall.local.client.Mailbox;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.SignUps;
 import com.winemall.local.demo.AllocationDemo;
+import com.winemall.local.demo.BotsDemo;
 import com.winemall.local.demo.CouponDemo;
 import com.winemall.local.demo.OrderDemo;
 import com.winemall.local.demo.PickupDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SaleEventDemo;
 import com.winemall.local.parts.Settings;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Duration;
@@ -190,6 +192,16 @@ public final class DemoCommand implements Callable<Integer> {
                                 crash,
                                 out())
                         .run());
+    }
+
+    @Command(
+            description =
+                    "200 people and a script with 200 fresh accounts compete for 50 bottles, without"
+                            + " and with safeguards; each admission log is verified.")
+    int bots() throws InterruptedException, IOException {
+        var context = Context.current();
+        var verifier = context.home().project().resolve("docs/VerifyAdmissions.java");
+        return verdict(new BotsDemo(context.mall(), context.adminToken(), verifier, out()).run());
     }
 
     /// Prints whether all checks hold.

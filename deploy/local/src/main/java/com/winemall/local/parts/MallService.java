@@ -17,6 +17,8 @@ enum MallService {
     /// Difference between the ports of two instances.
     private static final int PORT_STEP = 100;
 
+    private static final int METRICS_OFFSET = 8;
+
     final String id;
     private final int port;
     final int heapMegabytes;
@@ -30,6 +32,11 @@ enum MallService {
     /// The first instance has the service's usual port.
     int port(int instance) {
         return port + (instance - 1) * PORT_STEP;
+    }
+
+    /// The other services have their metrics on their usual ports.
+    static int gatewayMetricsPort(int instance) {
+        return GATEWAY.port(instance) + METRICS_OFFSET;
     }
 
     /// The addresses of all possible instances, each with this path.

@@ -226,6 +226,7 @@ final class Programs {
         command.addAll(COMPILE_LATER);
         command.add(app.mainClass());
         command.add("--server.port=" + port(service, instance));
+        command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
         command.add("--winemall.messaging.instance-id=" + service.id + "-" + instance);
         command.addAll(commonSettings());
         return command;

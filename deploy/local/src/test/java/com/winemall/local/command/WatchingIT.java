@@ -140,7 +140,8 @@ class WatchingIT {
         try (var http = HttpClient.newHttpClient()) {
             for (var service : MALL.parts().services()) {
                 for (int port : service.ports()) {
-                    var address = "http://127.0.0.1:" + port + "/actuator/prometheus";
+                    int metricsPort = service.name().startsWith("gateway") ? port + 8 : port;
+                    var address = "http://127.0.0.1:" + metricsPort + "/actuator/prometheus";
                     var answer =
                             http.send(
                                     HttpRequest.newBuilder(URI.create(address)).build(),

@@ -26,6 +26,14 @@ enum Card {
     REFUND_REFUSED,
     UNKNOWN;
 
+    /// Tokens such as `tok_ok_anna` pay like `tok_ok`, each with a card of its own.
+    private static final String NAMED = "tok_ok_";
+
+    /// Null for the other test cards, which all customers share.
+    static @Nullable String fingerprintOf(String token) {
+        return token.startsWith(NAMED) ? token.substring(NAMED.length()) : null;
+    }
+
     static Card of(String token) {
         return switch (token) {
             case "tok_ok" -> GOOD;
@@ -36,7 +44,7 @@ enum Card {
             case "tok_test_channel" -> TEST_CHANNEL;
             case "tok_refund_pending" -> REFUND_PENDING;
             case "tok_refund_refused" -> REFUND_REFUSED;
-            default -> UNKNOWN;
+            default -> token.startsWith(NAMED) ? GOOD : UNKNOWN;
         };
     }
 

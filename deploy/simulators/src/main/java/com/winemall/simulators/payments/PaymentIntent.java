@@ -45,7 +45,9 @@ record PaymentIntent(
     ///
     /// @param currency null if the shop named none
     /// @param test whether it went through the test channel
-    record Terms(@Nullable String currency, boolean test, Card card) {}
+    /// @param fingerprint of the card, if it has one
+    record Terms(
+            @Nullable String currency, boolean test, Card card, @Nullable String fingerprint) {}
 
     /// @param intent the intent after the movement; null if nothing is to be stored
     /// @param refusal null if the movement has happened, now or before
@@ -149,7 +151,11 @@ record PaymentIntent(
                 refusal,
                 createdAt,
                 at,
-                new Terms(wanted.currency(), wanted.expectsTest(), Card.of(wanted.token())),
+                new Terms(
+                        wanted.currency(),
+                        wanted.expectsTest(),
+                        Card.of(wanted.token()),
+                        Card.fingerprintOf(wanted.token())),
                 aftermath);
     }
 

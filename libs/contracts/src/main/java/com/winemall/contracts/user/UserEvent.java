@@ -53,6 +53,10 @@ public sealed interface UserEvent extends Message {
     @WireName("CustomerLeft")
     record CustomerLeft(CustomerId customerId, long version, Instant at) implements UserEvent {}
 
+    /// A request for a mail with a link. Its token opens the member's account, so it has a topic
+    /// that only notification-service may read. Earlier versions sent it with the other events.
+    sealed interface LinkRequest extends UserEvent {}
+
     /// A member has to confirm an e-mail address: the one they signed up with, or a new one.
     ///
     /// @param email where the link is sent
@@ -67,7 +71,7 @@ public sealed interface UserEvent extends Message {
             String locale,
             String token,
             Instant at)
-            implements UserEvent {}
+            implements LinkRequest {}
 
     /// A member has forgotten their password.
     ///
@@ -80,7 +84,7 @@ public sealed interface UserEvent extends Message {
             String locale,
             String token,
             Instant at)
-            implements UserEvent {}
+            implements LinkRequest {}
 
     /// A member is invited to join the shop's staff.
     ///
@@ -93,5 +97,5 @@ public sealed interface UserEvent extends Message {
             String locale,
             String token,
             Instant at)
-            implements UserEvent {}
+            implements LinkRequest {}
 }

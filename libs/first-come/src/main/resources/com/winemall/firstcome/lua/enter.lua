@@ -1,18 +1,22 @@
--- Decides about arrivals, in their order. Returns the entries of people who came just before the opening,
--- and a reply for each arrival.
+-- Decides about arrivals, in their order. Returns the entries of people who were drawn in a lottery, and a
+-- reply for each arrival. docs/admission-log.md has the rules.
 local writer, early_max = ARGV[1], tonumber(ARGV[2])
-local FIELDS = { 'person', 'pseudonym', 'reference', 'request', 'quantity', 'ticket', 'new_ticket',
+local FIELDS = { 'person', 'lot', 'reference', 'request', 'quantity', 'ticket', 'new_ticket',
+  -- When it reached the gateway, and how long before an opening it takes part in the lottery.
+  'at', 'window',
   -- Only of a pool that opens in waves: this person's limit and opening, and the units that are kept for
   -- later waves, as 'until:units' in the order of their times.
   'per_person', 'opens', 'kept' }
 
--- An arrival this many microseconds before its opening counts at the opening; see docs/admission-log.md.
+-- A caller waits for a draw that is at most this many microseconds away.
 local JUST_BEFORE = 1000000
 
 local state, run, per_person_of_pool, has_queue, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
     POOL, 'state', 'run', 'perPerson', 'line', 'rate', 'opens', 'closes'))
 
 local outdated
+-- `now` is set to the time of the arrival that is being decided.
+local clock, last_arrival = now, decided_until()
 
 -- A reply without a result is repeated by the caller, so a request is counted with its result. People who
 -- came early are counted when they ask for theirs.
@@ -26,10 +30,11 @@ local function answer(arrival, counter, ...)
   return { ... }
 end
 
+-- The units that are kept for later waves, and when the next one opens.
 local function kept_now(arrival)
   for kept_until, units in string.gmatch(arrival.kept, '(%d+):(%d+)') do
     if now < tonumber(kept_until) then
-      return tonumber(units)
+      return tonumber(units), tonumber(kept_until)
     end
   end
   return 0
@@ -80,11 +85,11 @@ local function reply_of_waiting_room(arrival)
     return nil
   end
   if not slot then
-    local due = math.max(number('nextDue'), now - 1000000) + 1000000 / tonumber(rate)
+    local due = math.max(number('nextDue'), clock - 1000000) + 1000000 / tonumber(rate)
     redis.call('HSET', POOL, 'nextDue', string.format('%.0f', due))
-    local too_many = due > now
+    local too_many = due > clock
     local at = too_many and due + CALLED_AHEAD or number('lastTurn')
-    if at > now then
+    if at > clock then
       slot = { at = at, ticket = arrival.new_ticket }
       redis.call('HSET', POOL, 'lastTurn', string.format('%.0f', at))
       redis.call('HSET', ROOM, person, string.format('%.0f|%s', at, arrival.new_ticket))
@@ -93,21 +98,29 @@ local function reply_of_waiting_room(arrival)
       count('queued')
     end
   end
-  if slot and slot.at - now >= CALLED_AHEAD then
-    return answer(arrival, nil, queued(slot))
+  if slot and slot.at - clock >= CALLED_AHEAD then
+    return answer(arrival, nil, queued(slot, clock))
   end
-  if slot and slot.at > now then
-    return { 'SOON', math.ceil((slot.at - now) / 1000) }
+  if slot and slot.at > clock then
+    return { 'SOON', math.ceil((slot.at - clock) / 1000) }
   end
   redis.call('HDEL', ROOM, person)
 end
 
-local function first_early()
-  local first = redis.call('ZRANGE', EARLY, 0, 0, 'WITHSCORES')
-  return first[1] and { pseudonym = first[1], opens = tonumber(first[2]) }
-end
-
 local next_early = first_early()
+
+-- A person has one lot. The first arrival counts, and later ones change nothing.
+local function join_lottery(arrival, opens)
+  local draw_at = string.format('%.0f', opens)
+  redis.call('ZADD', EARLY, 'NX', draw_at, arrival.lot)
+  redis.call('HSETNX', EARLY_ARRIVALS, arrival.lot, cjson.encode(arrival))
+  next_early = first_early()
+  if opens - now > JUST_BEFORE then
+    return { 'IN_LOTTERY', draw_at }
+  end
+  -- If the gateway's clock is behind, it has to wait although the opening has come here.
+  return { 'DRAWN_SOON', math.ceil((opens > clock and opens - clock or opens - now) / 1000) }
+end
 
 local function decide(arrival)
   local person, quantity = arrival.person, tonumber(arrival.quantity)
@@ -115,18 +128,17 @@ local function decide(arrival)
   local opens = in_waves and arrival.opens or opens_of_pool
   local per_person = tonumber(in_waves and arrival.per_person or per_person_of_pool)
 
+  local window = tonumber(arrival.window or JUST_BEFORE)
   if closes ~= '' and now >= tonumber(closes) then
     return answer(arrival, nil, 'CLOSED')
   end
   local ahead = tonumber(opens) - now
-  if ahead > JUST_BEFORE then
+  if ahead > window then
     return answer(arrival, nil, 'NOT_OPEN')
   end
   if ahead > 0 then
-    redis.call('ZADD', EARLY, 'NX', opens, arrival.pseudonym)
-    redis.call('HSETNX', EARLY_ARRIVALS, arrival.pseudonym, cjson.encode(arrival))
-    next_early = first_early()
-    return { 'SOON', math.ceil(ahead / 1000) }
+    return quantity > per_person and answer(arrival, nil, 'TOO_MANY', per_person)
+      or join_lottery(arrival, tonumber(opens))
   end
 
   local admission = admission_of(person)
@@ -141,9 +153,13 @@ local function decide(arrival)
     return answer(arrival, nil, 'TOO_MANY', per_person)
   end
 
-  local kept = kept_now(arrival)
+  local kept, next_wave = kept_now(arrival)
   local free = number('free') - kept
   local fits = free >= quantity and redis.call('ZCARD', QUEUE) == 0
+  -- People of an earlier wave take part in the lottery of the next one, like all others.
+  if not fits and kept > 0 and next_wave - now <= window then
+    return join_lottery(arrival, next_wave)
+  end
   -- The queue begins when nothing is kept any more: it is served with all free units.
   if not fits and (has_queue == '0' or kept > 0 or wants_too_much(quantity, free)) then
     return answer(arrival, 'soldOut', 'SOLD_OUT')
@@ -179,16 +195,25 @@ end
 
 local early_entries = {}
 
--- Decides about the people who came just before an opening that has come, as of that opening and in the
--- order of their pseudonyms. Returns false if some are left, to keep the script short.
-local function decide_early()
-  local real_now = now
-  while next_early and next_early.opens <= real_now and early_max > 0 do
-    local arrival = cjson.decode(redis.call('HGET', EARLY_ARRIVALS, next_early.pseudonym))
-    redis.call('ZREM', EARLY, next_early.pseudonym)
-    redis.call('HDEL', EARLY_ARRIVALS, next_early.pseudonym)
+-- Decides about the people in the lotteries of all openings up to the last arrival, as of their opening and in
+-- the order of their lots. They keep their lots during a pause. Returns false if some are left, to keep the
+-- script short.
+local function draw()
+  local function is_due()
+    return state == 'OPEN' and next_early and next_early.opens <= last_arrival
+  end
+  while is_due() and early_max > 0 do
+    if outdated == nil then
+      outdated = is_outdated(run)
+    end
+    if outdated then
+      break
+    end
+    local arrival = cjson.decode(redis.call('HGET', EARLY_ARRIVALS, next_early.lot))
+    redis.call('ZREM', EARLY, next_early.lot)
+    redis.call('HDEL', EARLY_ARRIVALS, next_early.lot)
     arrival.is_early, now = true, next_early.opens
-    real_now = math.max(real_now, now + 1)
+    last_arrival = math.max(last_arrival, now + 1)
     local reply = decide(arrival)
     if reply[1] == 'ADMITTED' or reply[1] == 'JOINED' then
       early_entries[#early_entries + 1] = reply[2]
@@ -199,8 +224,13 @@ local function decide_early()
     end
     next_early, early_max = first_early(), early_max - 1
   end
-  now = real_now
-  return not (next_early and next_early.opens <= now)
+  now = last_arrival
+  return not is_due()
+end
+
+local is_ready = state == 'OPEN' or state == 'PAUSED'
+if is_ready then
+  draw()
 end
 
 local replies = {}
@@ -210,16 +240,20 @@ for at = 3, #ARGV, #FIELDS do
     arrival[name] = ARGV[at + i - 1]
   end
   local reply
-  if not state or state == 'REBUILDING' then
-    reply = { 'NOT_READY' }
-  elseif state == 'CLOSED' then
-    -- Not counted: the counters of a closed pool are no longer moved to PostgreSQL.
-    reply = { 'CLOSED' }
+  if is_ready then
+    -- Each arrival has a time of its own, which is later than that of the one before. The first one after an
+    -- opening begins the draw, so those that waited ahead of it at the gateway take part.
+    last_arrival = math.max(math.min(tonumber(arrival.at) or clock, clock), last_arrival + 1)
+    reply = draw() and decide(arrival) or { outdated and 'NOT_READY' or 'BEHIND' }
   else
-    reply = decide_early() and decide(arrival) or { 'BEHIND' }
+    -- Not counted: the counters of a closed pool are no longer moved to PostgreSQL.
+    reply = { state == 'CLOSED' and 'CLOSED' or 'NOT_READY' }
   end
   replies[#replies + 1] = reply
-  -- Each arrival has a time of its own. Deciding takes longer, so this stays behind the clock.
-  now = now + 1
+  -- Deciding takes longer than a microsecond, so this stays behind the real time.
+  clock = clock + 1
+end
+if is_ready then
+  redis.call('HSET', POOL, 'lastArrival', string.format('%.0f', last_arrival))
 end
 return { early_entries, replies }

@@ -1,9 +1,13 @@
--- Takes a person out of the queue or the waiting room. The next one in the queue may want less, so it is
--- served.
-local person, writer, limit = ARGV[1], ARGV[2], tonumber(ARGV[3])
+-- Takes a person out of the queue, the waiting room or the lottery. The next one in the queue may want less,
+-- so it is served.
+local person, writer, limit, lot = ARGV[1], ARGV[2], tonumber(ARGV[3]), ARGV[4]
 local state, run = unpack(redis.call('HMGET', POOL, 'state', 'run'))
 if not state or state == 'REBUILDING' or is_outdated(run) then
   return { 'NOT_READY' }
+end
+if redis.call('ZREM', EARLY, lot) == 1 then
+  redis.call('HDEL', EARLY_ARRIVALS, lot)
+  return { 'LEFT', {} }
 end
 local admission = admission_of(person)
 if not admission or redis.call('ZREM', QUEUE, person) == 0 then

@@ -10,8 +10,8 @@ local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, EARLY, EARLY_
 -- ANSWERS  hash: 'person|request' → the admission that a repeated request returns
 -- ROOM     hash: person → slot in the waiting room, 'time|ticket'
 -- SECONDS  hash: 'second:code' → counter
--- EARLY    sorted set: pseudonyms of the people who came just before their opening, by that opening
--- EARLY_ARRIVALS  hash: pseudonym → the arrival of such a person; once it has a place, person → UNTOLD
+-- EARLY    sorted set: the lots of the people in a lottery, by its opening
+-- EARLY_ARRIVALS  hash: lot → the arrival of such a person; once it has a place, person → UNTOLD
 
 local GROUP = 'writers'
 
@@ -38,6 +38,21 @@ end
 
 local function count(code)
   redis.call('HINCRBY', SECONDS, second .. ':' .. code, 1)
+end
+
+-- Entries wait at the gateway, so Redis learns of an arrival some time after it. An arrival is dated back by
+-- at most this many microseconds.
+local LAG_MAX = 10000000
+
+-- The time up to which all arrivals are taken to be decided. It never goes back.
+local function decided_until()
+  return math.max(number('lastArrival'), now - LAG_MAX)
+end
+
+-- The lowest lot of the next draw.
+local function first_early()
+  local first = redis.call('ZRANGE', EARLY, 0, 0, 'WITHSCORES')
+  return first[1] and { lot = first[1], opens = tonumber(first[2]) }
 end
 
 -- The states of an admission:
@@ -91,9 +106,9 @@ local function slot_of(person)
 end
 
 -- The reply to a person in the waiting room: position, ticket, seconds until the next request.
-local function queued(slot)
-  local before = math.ceil((slot.at - CALLED_AHEAD - now) * number('rate') / 1000000)
-  local seconds = math.floor((slot.at - TRAVEL - now) / 1000000)
+local function queued(slot, at)
+  local before = math.ceil((slot.at - CALLED_AHEAD - at) * number('rate') / 1000000)
+  local seconds = math.floor((slot.at - TRAVEL - at) / 1000000)
   return 'QUEUED', math.max(1, before), slot.ticket, math.max(1, seconds)
 end
 

@@ -3,11 +3,15 @@
 if redis.call('EXISTS', POOL) == 0 then
   return { 'NOT_READY' }
 end
-local person = ARGV[1]
+local person, lot = ARGV[1], ARGV[2]
+local draw_at = redis.call('ZSCORE', EARLY, lot)
+if draw_at and field('state') ~= 'CLOSED' then
+  return { 'IN_LOTTERY', string.format('%.0f', tonumber(draw_at)) }
+end
 local admission = admission_of(person)
 if not admission then
   local slot = slot_of(person)
-  return slot and { queued(slot) } or { 'NOT_ENTERED' }
+  return slot and { queued(slot, now) } or { 'NOT_ENTERED' }
 end
 if admission.state == 'W' or admission.state == 'w' then
   local rank = redis.call('ZRANK', QUEUE, person)

@@ -4,12 +4,14 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
 
 /// The authenticated caller, from the access token. A parameter of controller methods.
@@ -17,6 +19,9 @@ import org.springframework.security.oauth2.jwt.Jwt;
 /// @param name recorded with what an operator does
 /// @param adult whether an agency has checked the age
 /// @param period which sale events and campaigns this account counts in
+/// @param confirmedAt when the e-mail address was first confirmed; null if the token does not say
+/// @param mailbox the same for addresses that probably reach one mailbox, and tells nothing else;
+///   null if the token does not say
 public record Caller(
         CustomerId id,
         String name,
@@ -24,7 +29,9 @@ public record Caller(
         boolean emailConfirmed,
         boolean adult,
         Grade grade,
-        AccountPeriod period) {
+        AccountPeriod period,
+        @Nullable Instant confirmedAt,
+        @Nullable String mailbox) {
 
     public Caller {
         roles = Set.copyOf(roles);
@@ -65,7 +72,9 @@ public record Caller(
                 gradeOf(token),
                 new AccountPeriod(
                         token.getClaimAsInstant(AccountPeriod.FROM),
-                        token.getClaimAsInstant(AccountPeriod.UNTIL)));
+                        token.getClaimAsInstant(AccountPeriod.UNTIL)),
+                token.getClaimAsInstant("confirmed_at"),
+                token.getClaimAsString("mailbox"));
     }
 
     /// Like a role, it may be newer than this service.

@@ -1,10 +1,13 @@
 package com.winemall.starter.web;
 
+import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
 import static org.springframework.http.MediaType.APPLICATION_PROBLEM_JSON_VALUE;
 
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
+import io.swagger.v3.oas.models.info.License;
 import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.JsonSchema;
 import io.swagger.v3.oas.models.media.MediaType;
@@ -14,11 +17,14 @@ import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.OperationCustomizer;
 import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.util.StringUtils;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
@@ -27,9 +33,9 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 public class OpenApiAutoConfiguration {
 
     static {
-        // A Caller comes from the access token and is no parameter of the API.
+        // These come from the access token, and are no parameters of the API.
         SpringDocUtils.getConfig()
-                .addRequestWrapperToIgnore(Caller.class)
+                .addRequestWrapperToIgnore(Caller.class, Jwt.class)
                 .replaceWithSchema(StreamingResponseBody.class, of("string").format("binary"))
                 .replaceWithSchema(byte[].class, of("string").format("binary"));
     }
@@ -46,7 +52,7 @@ public class OpenApiAutoConfiguration {
     OperationCustomizer operationNames() {
         return (operation, handler) -> {
             var declared = handler.getMethodAnnotation(Operation.class);
-            if (declared != null) {
+            if (declared != null && !declared.operationId().isEmpty()) {
                 return operation.tags(new ArrayList<>(List.of(declared.tags())));
             }
             var subject = handler.getBeanType().getSimpleName().replaceFirst("Controller$", "");
@@ -68,6 +74,10 @@ public class OpenApiAutoConfiguration {
                             new Info()
                                     .title("WineMall")
                                     .version("1")
+                                    .license(
+                                            new License()
+                                                    .name("Apache-2.0")
+                                                    .identifier("Apache-2.0"))
                                     .description(
                                             "Roles, limits and problem codes: docs/http-api.md"))
                     .schemaRequirement("token", token)
@@ -83,13 +93,72 @@ public class OpenApiAutoConfiguration {
                                                     .addMediaType(
                                                             APPLICATION_PROBLEM_JSON_VALUE,
                                                             problem)));
-            document.getPaths().values().stream()
-                    .flatMap(path -> path.readOperations().stream())
+            operations(document)
                     .forEach(operation ->
                             operation
                                     .getResponses()
                                     .addApiResponse("default", new ApiResponse().$ref("Problem")));
         };
+    }
+
+    /// A list that can also be downloaded as a file is described by its JSON alone. Generators
+    /// would otherwise give it the type "a page or a string".
+    @Bean
+    OpenApiCustomizer filesInWords() {
+        return document ->
+                operations(document)
+                        .flatMap(
+                                operation -> Stream.ofNullable(operation.getResponses().get("200")))
+                        .filter(answer ->
+                                answer.getContent() != null
+                                        && answer.getContent().size() > 1
+                                        && answer.getContent().containsKey(APPLICATION_JSON_VALUE))
+                        .forEach(OpenApiAutoConfiguration::describeFilesInWords);
+    }
+
+    private static void describeFilesInWords(ApiResponse answer) {
+        var types = answer.getContent().keySet();
+        var files =
+                types.stream()
+                        .filter(type -> !type.equals(APPLICATION_JSON_VALUE))
+                        .sorted()
+                        .toList();
+        files.forEach(types::remove);
+        answer.setDescription(
+                "The answer is a file instead if `Accept` is " + String.join(" or ", files) + ".");
+    }
+
+    private static Stream<io.swagger.v3.oas.models.Operation> operations(OpenAPI document) {
+        return document.getPaths().values().stream()
+                .flatMap(path -> path.readOperations().stream());
+    }
+
+    /// Bean Validation matches a pattern against the whole text, and JSON Schema against any part.
+    @Bean
+    OpenApiCustomizer wholeTextPatterns() {
+        return document -> {
+            document.getComponents()
+                    .getSchemas()
+                    .values()
+                    .forEach(OpenApiAutoConfiguration::anchor);
+            operations(document)
+                    .flatMap(operation ->
+                            Stream.ofNullable(operation.getParameters()).flatMap(List::stream))
+                    .forEach(parameter -> anchor(parameter.getSchema()));
+        };
+    }
+
+    private static void anchor(@Nullable Schema<?> schema) {
+        if (schema == null) {
+            return;
+        }
+        if (schema.getPattern() != null && !schema.getPattern().startsWith("^")) {
+            schema.setPattern("^(?:" + schema.getPattern() + ")$");
+        }
+        anchor(schema.getItems());
+        if (schema.getProperties() != null) {
+            schema.getProperties().values().forEach(OpenApiAutoConfiguration::anchor);
+        }
     }
 
     /// What [ProblemAnswers] writes. Some codes have further fields.

@@ -9,9 +9,12 @@ import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
 import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.Components;
+import io.swagger.v3.oas.models.media.JsonSchema;
 import io.swagger.v3.oas.models.media.Schema;
+import jakarta.validation.constraints.NotBlank;
 import java.lang.reflect.RecordComponent;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,16 +60,32 @@ final class RecordSchemas implements ModelConverter {
             schema.setAdditionalProperties(field.getAdditionalProperties());
             return;
         }
+        // swagger-core lets a @Size undo the minimum length of a @NotBlank, and knows no blanks.
+        if (component.getAccessor().isAnnotationPresent(NotBlank.class)) {
+            field.setMinLength(Math.max(1, Objects.requireNonNullElse(field.getMinLength(), 1)));
+            field.setPattern(Objects.requireNonNullElse(field.getPattern(), "^\\s*\\S"));
+        }
         boolean isNullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
         var inclusion = inclusion(component);
         // An Optional is a field that a Patch can empty.
         if (component.getType() == Optional.class || (isNullable && inclusion == Include.ALWAYS)) {
-            field.addType("null");
+            allowNull(field);
         }
         boolean isRequired =
                 inclusion == Include.ALWAYS || (!isNullable && inclusion != Include.NON_EMPTY);
         if (isRequired && (schema.getRequired() == null || !schema.getRequired().contains(name))) {
             schema.addRequiredItem(name);
+        }
+    }
+
+    /// A type beside a reference would have to hold as well, instead of being an alternative.
+    private static void allowNull(Schema<?> field) {
+        if (field.get$ref() != null) {
+            field.addOneOfItem(new JsonSchema().$ref(field.get$ref()))
+                    .addOneOfItem(new JsonSchema().typesItem("null"))
+                    .set$ref(null);
+        } else if (field.getOneOf() == null) {
+            field.addType("null");
         }
     }
 

@@ -15,6 +15,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -60,6 +61,7 @@ class SagaController {
         this.clock = clock;
     }
 
+    @Operation(summary = "Search the sagas")
     @GetMapping
     PageOf<SagaView> search(
             @RequestParam(required = false) @Nullable SagaState state,
@@ -86,18 +88,21 @@ class SagaController {
     }
 
     /// What is under way, and how orders ended in the last hour.
+    @Operation(summary = "Count the open sagas, and those that have just ended")
     @GetMapping("/summary")
     SagaSummary summary() {
         var now = clock.instant();
         return SagaSummary.of(queries.openSagas(now), endedSagas.lastHour(now));
     }
 
+    @Operation(summary = "Get the saga of an order, with its log")
     @GetMapping("/{orderId}")
     SagaView find(@PathVariable UUID orderId) {
         return view(new OrderId(orderId));
     }
 
     /// What an action would do now.
+    @Operation(summary = "See what an action would do to a saga")
     @GetMapping("/{orderId}/preview")
     PreviewView preview(
             Caller caller,
@@ -115,6 +120,7 @@ class SagaController {
         return PreviewView.of(action, decision);
     }
 
+    @Operation(summary = "Cancel an order at its saga")
     @PostMapping("/{orderId}/cancel")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> cancel(
@@ -122,6 +128,7 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.CANCEL, reason.reason(), reason.message());
     }
 
+    @Operation(summary = "Send the pending command of a saga again")
     @PostMapping("/{orderId}/retry")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> retry(
@@ -131,6 +138,7 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.RETRY, reasonOf(note), null);
     }
 
+    @Operation(summary = "Pause a saga")
     @PostMapping("/{orderId}/pause")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> pause(
@@ -140,6 +148,7 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.PAUSE, reasonOf(note), null);
     }
 
+    @Operation(summary = "Resume a saga")
     @PostMapping("/{orderId}/resume")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> resume(

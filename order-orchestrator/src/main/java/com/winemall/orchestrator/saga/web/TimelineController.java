@@ -5,6 +5,7 @@ import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.ZoneId;
 import java.util.List;
@@ -36,6 +37,7 @@ class TimelineController {
         this.currency = currency;
     }
 
+    @Operation(summary = "Get the timeline of an order")
     @GetMapping("/api/orders/{id}/timeline")
     List<TimelineEntry> timeline(
             Caller caller,

@@ -7,6 +7,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.Instant;
@@ -36,6 +37,7 @@ class AllocationController {
     }
 
     /// What the customer was offered, newest first, also after the end.
+    @Operation(summary = "List the customer's shares of allocations")
     @GetMapping("/me")
     List<OwnAllocation> mine(Caller caller) {
         return allocations.offeredTo(caller.id()).stream()
@@ -67,17 +69,20 @@ class AllocationController {
                 : Stage.CLOSED;
     }
 
+    @Operation(summary = "List all allocations")
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
         return PageOf.of(allocations.page(paging), paging, allocations::count)
                 .map(allocation -> AllocationView.of(allocation, null));
     }
 
+    @Operation(summary = "Get an allocation")
     @GetMapping("/{id}")
     AllocationView one(@PathVariable UUID id) {
         return view(requests.get(id));
     }
 
+    @Operation(summary = "Choose where the rest of an allocation goes")
     @PutMapping("/{id}/leftover")
     AllocationView choose(@PathVariable UUID id, @Valid @RequestBody Leftover body) {
         return view(requests.choose(id, body));

@@ -15,6 +15,7 @@ import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -96,6 +97,7 @@ class ListController {
                 .toList();
     }
 
+    @Operation(summary = "Get the list of an allocation")
     @GetMapping(produces = CSV)
     ResponseEntity<StreamingResponseBody> download(
             @PathVariable UUID id, HttpServletRequest request) {
@@ -121,6 +123,7 @@ class ListController {
                 });
     }
 
+    @Operation(summary = "Replace the list of an allocation")
     @PutMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     AllocationView replace(
             Caller caller,
@@ -152,6 +155,7 @@ class ListController {
     }
 
     /// How a file is read, and who the customers are. Changes nothing.
+    @Operation(summary = "Check a list for an allocation without saving it")
     @PostMapping(path = "/preview", consumes = CSV)
     CheckedList preview(
             HttpServletRequest request, @PathVariable UUID id, @RequestBody byte[] file) {
@@ -180,6 +184,7 @@ class ListController {
     /// A list from what customers have bought. Changes nothing.
     ///
     /// @param perCustomer the most that one customer gets
+    @Operation(summary = "Suggest a list from what customers have bought")
     @GetMapping("/suggestion")
     SuggestedList suggest(
             HttpServletRequest request,
@@ -212,6 +217,7 @@ class ListController {
     }
 
     /// Places an order for a customer, of units that no share and no order has.
+    @Operation(summary = "Give a customer bottles of an allocation")
     @PostMapping("/grants")
     @TakesIdempotencyKey
     @ApiResponse(
@@ -251,6 +257,7 @@ class ListController {
     }
 
     /// Newest first.
+    @Operation(summary = "List what has happened in an allocation")
     @GetMapping("/log")
     PageOf<LoggedAction> log(@PathVariable UUID id, @Valid Paging paging) {
         paging.refuseAfter();

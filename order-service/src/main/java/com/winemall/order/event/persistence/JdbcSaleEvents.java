@@ -7,11 +7,13 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.event.EventPlan;
 import com.winemall.order.event.EventStatus;
 import com.winemall.order.event.EventTimes;
+import com.winemall.order.event.Safeguards;
 import com.winemall.order.event.SaleEvent;
 import com.winemall.order.event.SaleEvents;
 import com.winemall.order.event.Tier;
@@ -40,7 +42,8 @@ class JdbcSaleEvents implements SaleEvents {
             """
             select id, name, product_id, quantity, price, starts_at, ends_at, per_customer,
                    waiting_line, arrivals_per_second, tiers, status, opens_at, allotments,
-                   available, created_at, payment_window_seconds,
+                   available, created_at, payment_window_seconds, lottery_seconds,
+                   confirmed_before, bought_before, reviewed,
                    least(due_at, case when status = 'SCHEDULED' then earmark_at end) as due_at
             from sale_event
             """;
@@ -73,6 +76,22 @@ class JdbcSaleEvents implements SaleEvents {
                                     "payment_window_seconds",
                                     "bigint",
                                     it -> seconds(it.plan().paymentWindow())),
+                            column(
+                                    "lottery_seconds",
+                                    "bigint",
+                                    it -> seconds(it.plan().safeguards().lotteryWindow())),
+                            column(
+                                    "confirmed_before",
+                                    "timestamptz",
+                                    it -> it.plan().safeguards().confirmedBefore()),
+                            column(
+                                    "bought_before",
+                                    "boolean",
+                                    it -> it.plan().safeguards().boughtBefore() != null),
+                            column(
+                                    "reviewed",
+                                    "boolean",
+                                    it -> it.plan().safeguards().reviewed() != null),
                             column("status", "text", SaleEvent::status),
                             column("opens_at", "timestamptz", SaleEvent::opensAt),
                             column("allotments", "integer", SaleEvent::allotments),
@@ -172,6 +191,31 @@ class JdbcSaleEvents implements SaleEvents {
     }
 
     @Override
+    public Set<CustomerId> buyersBefore(Instant time, Collection<CustomerId> among) {
+        return jdbc.sql(
+"""
+select distinct customer_id
+from customer_order
+where customer_id = any(:ids::uuid[]) and placed_at < :time
+  and status in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')
+  and refunded is not true and hold is null
+""")
+                .param("ids", texts(among, CustomerId::value))
+                .param("time", utc(time))
+                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .set();
+    }
+
+    @Override
+    public Set<CustomerId> formerCustomers(Collection<CustomerId> among) {
+        return jdbc.sql(
+                        "select customer_id from former_customer where customer_id = any(:ids::uuid[])")
+                .param("ids", texts(among, CustomerId::value))
+                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .set();
+    }
+
+    @Override
     public boolean isHeir(EventId id) {
         return jdbc.sql(
                         """
@@ -244,6 +288,15 @@ class JdbcSaleEvents implements SaleEvents {
         return json == null ? List.of() : JSON.readValue(json, TIERS);
     }
 
+    private static Safeguards safeguards(ResultSet row) throws SQLException {
+        var window = row.getObject("lottery_seconds", Long.class);
+        return new Safeguards(
+                window == null ? null : Duration.ofSeconds(window),
+                instantOrNull(row, "confirmed_before"),
+                row.getBoolean("bought_before"),
+                row.getBoolean("reviewed"));
+    }
+
     private static SaleEvent event(ResultSet row, int number) throws SQLException {
         var window = row.getObject("payment_window_seconds", Long.class);
         return new SaleEvent(
@@ -259,7 +312,8 @@ class JdbcSaleEvents implements SaleEvents {
                         row.getBoolean("waiting_line"),
                         row.getObject("arrivals_per_second", Integer.class),
                         tiers(row.getString("tiers")),
-                        window == null ? null : Duration.ofSeconds(window)),
+                        window == null ? null : Duration.ofSeconds(window),
+                        safeguards(row)),
                 EventStatus.valueOf(row.getString("status")),
                 instant(row, "opens_at"),
                 row.getInt("allotments"),

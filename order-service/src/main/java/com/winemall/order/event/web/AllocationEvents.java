@@ -3,6 +3,7 @@ package com.winemall.order.event.web;
 import com.winemall.contracts.EventId;
 import com.winemall.order.core.OrderTimes;
 import com.winemall.order.event.EventPlan;
+import com.winemall.order.event.Safeguards;
 import com.winemall.order.event.allocation.Allocation;
 import com.winemall.order.event.allocation.AllocationPlan;
 import com.winemall.order.event.allocation.AllocationRequests;
@@ -87,7 +88,7 @@ class AllocationEvents {
         if (!planOf(allocation).equals(plan)) {
             throw ProblemException.invalid(
                     "kind",
-                    "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond or tiers");
+                    "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond, tiers or safeguards");
         }
         return allocation;
     }
@@ -105,7 +106,8 @@ class AllocationEvents {
                 false,
                 null,
                 List.of(),
-                plan.paymentWindow());
+                plan.paymentWindow(),
+                Safeguards.NONE);
     }
 
     private EventView view(Allocation allocation) {
@@ -123,6 +125,7 @@ class AllocationEvents {
                 null,
                 status == EventView.Status.CLOSED ? 0 : allocations.remaining(allocation),
                 0,
+                null,
                 null,
                 now);
     }

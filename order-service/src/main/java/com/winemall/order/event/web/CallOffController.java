@@ -5,6 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.event.CallOffHandler;
 import com.winemall.order.event.CallOffs;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
@@ -32,6 +33,7 @@ class CallOffController {
     }
 
     /// Answers when the event is closed; its orders are cancelled afterwards.
+    @Operation(summary = "Call a release off, and refund its orders")
     @PostMapping
     CallOffView callOff(@PathVariable UUID id, @Valid @RequestBody NewCallOff body) {
         if (callingOff.handle(new EventId(id), body.message().strip()).isEmpty()) {
@@ -40,6 +42,7 @@ class CallOffController {
         return progress(id);
     }
 
+    @Operation(summary = "Get the progress of calling a release off")
     @GetMapping
     CallOffView progress(@PathVariable UUID id) {
         var callOff =

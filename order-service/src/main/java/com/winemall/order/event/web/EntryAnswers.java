@@ -39,6 +39,8 @@ class EntryAnswers {
                         .header(HttpHeaders.RETRY_AFTER, String.valueOf(view.retryAfter()))
                         .body(view);
             }
+            case AdmissionResult.InLottery(var drawAt) ->
+                    ResponseEntity.accepted().body(EntryView.inLottery(drawAt));
             case AdmissionResult.AlreadyIn(var admission) ->
                     throw new ProblemException(
                             EventProblem.ALREADY_ENTERED,

@@ -11,6 +11,7 @@ import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
@@ -58,12 +59,13 @@ class EntryController {
         this.allocations = allocations;
     }
 
+    @Operation(summary = "Enter a sale event")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(responseCode = "201", description = "ADMITTED", useReturnTypeSchema = true)
     @ApiResponse(
             responseCode = "202",
-            description = "WAITING or QUEUED",
+            description = "WAITING, QUEUED or IN_LOTTERY",
             useReturnTypeSchema = true)
     ResponseEntity<EntryView> enter(
             Caller caller,
@@ -74,7 +76,7 @@ class EntryController {
         var idempotencyKey = idempotency.keyOf(caller, request);
         var key = idempotencyKey == null ? null : idempotencyKey.value();
         int quantity = body == null ? 1 : Objects.requireNonNullElse(body.quantity(), 1);
-        var entry = entries.check(caller, id, quantity, key, ticket);
+        var entry = entries.check(caller, id, quantity, key, ticket, null);
         if (entry.isPresent()) {
             return entries.enter(entry.get());
         }
@@ -86,7 +88,8 @@ class EntryController {
                 .body(EntryView.of(draw));
     }
 
-    /// Leaves the queue or the waiting room, or declines the share of an allocation.
+    /// Leaves the queue, the waiting room or the lottery, or declines the share of an allocation.
+    @Operation(summary = "Leave the queue, the waiting room or the lottery of a sale event")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(Caller caller, @PathVariable UUID id) {
@@ -114,6 +117,7 @@ class EntryController {
         return cache.find(new EventId(id)).orElseThrow(() -> EventProblem.notFound(id));
     }
 
+    @Operation(summary = "Get the customer's entry in a sale event")
     @GetMapping("/me")
     EntryView mine(Caller caller, @PathVariable UUID id) {
         if (isAllocation(id)) {
@@ -132,6 +136,7 @@ class EntryController {
             case AdmissionResult.Waiting(var position, _) -> EntryView.waiting(position);
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
                     EntryView.queued(position, ticket, wait);
+            case AdmissionResult.InLottery(var drawAt) -> EntryView.inLottery(drawAt);
             case AdmissionStatus.NotEntered _ ->
                     throw new ProblemException(
                             EventProblem.ENTRY_NOT_FOUND,

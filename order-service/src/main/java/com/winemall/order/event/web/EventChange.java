@@ -2,6 +2,7 @@ package com.winemall.order.event.web;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.order.event.EventPlan;
+import com.winemall.order.event.Safeguards;
 import com.winemall.order.event.Tier;
 import com.winemall.starter.web.Patch;
 import jakarta.validation.Valid;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param arrivalsPerSecond empty for the default
 /// @param tiers empty to open to all at once
 /// @param paymentWindow empty for the shop's
+/// @param safeguards replace all earlier ones; empty for none
 @SuppressWarnings("NullableOptional") // null: unchanged
 record EventChange(
         @Nullable
@@ -41,7 +43,8 @@ record EventChange(
         @Nullable Boolean waitingLine,
         @Nullable Optional<@Min(0) @Max(NewEvent.ARRIVALS_MAX) Integer> arrivalsPerSecond,
         @Nullable Optional<@Size(max = NewEvent.TIERS_MAX) List<@Valid @NotNull Tier>> tiers,
-        @Nullable Optional<Duration> paymentWindow)
+        @Nullable Optional<Duration> paymentWindow,
+        @Nullable Optional<Safeguards> safeguards)
         implements Patch {
 
     EventPlan applyTo(EventPlan plan) {
@@ -58,6 +61,7 @@ record EventChange(
                         ? plan.arrivalsPerSecond()
                         : arrivalsPerSecond.orElse(null),
                 tiers == null ? plan.tiers() : tiers.orElse(List.of()),
-                paymentWindow == null ? plan.paymentWindow() : paymentWindow.orElse(null));
+                paymentWindow == null ? plan.paymentWindow() : paymentWindow.orElse(null),
+                safeguards == null ? plan.safeguards() : safeguards.orElse(Safeguards.NONE));
     }
 }

@@ -15,9 +15,11 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -74,6 +76,7 @@ class EventController {
     }
 
     /// Waits a moment, so that the units are set aside when it answers.
+    @Operation(summary = "Plan a release or an allocation")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -106,17 +109,22 @@ class EventController {
         return ResponseEntity.created(URI.create(LOCATION + event.id())).body(views.of(event));
     }
 
+    @Operation(summary = "List the releases")
+    @SecurityRequirements
     @GetMapping
     PageOf<EventView> list(@Valid Paging paging) {
         var content = views.of(events.page(paging.after(), paging.offset(), paging.size()));
         return PageOf.of(content, paging, events::count);
     }
 
+    @Operation(summary = "Get a sale event")
+    @SecurityRequirements
     @GetMapping("/{id}")
     EventView one(@PathVariable UUID id) {
         return cache.find(new EventId(id)).map(views::of).orElseGet(() -> allocations.one(id));
     }
 
+    @Operation(summary = "Change a sale event")
     @PatchMapping("/{id}")
     EventView change(@PathVariable UUID id, @Valid @RequestBody EventChange body) {
         UnaryOperator<EventPlan> change =
@@ -126,6 +134,7 @@ class EventController {
                 : view(id, running.change(new EventId(id), change));
     }
 
+    @Operation(summary = "Delete a sale event that no customer took part in")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(Caller caller, @PathVariable UUID id) {
@@ -150,11 +159,13 @@ class EventController {
     }
 
     /// Waits a few seconds for product-service's answer.
+    @Operation(summary = "Open a sale event now")
     @PostMapping("/{id}/open")
     EventView open(@PathVariable UUID id) {
         return allocations.has(id) ? allocations.open(id) : view(id, running.open(new EventId(id)));
     }
 
+    @Operation(summary = "Close a sale event")
     @PostMapping("/{id}/close")
     EventView close(@PathVariable UUID id) {
         return allocations.has(id)
@@ -162,11 +173,13 @@ class EventController {
                 : view(id, running.close(new EventId(id)));
     }
 
+    @Operation(summary = "Pause a release")
     @PostMapping("/{id}/pause")
     EventView pause(@PathVariable UUID id) {
         return view(id, running.pause(new EventId(id)));
     }
 
+    @Operation(summary = "Resume a release")
     @PostMapping("/{id}/resume")
     EventView resume(@PathVariable UUID id) {
         return view(id, running.resume(new EventId(id)));

@@ -11,6 +11,7 @@ import com.winemall.order.event.EventCache;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -48,15 +49,27 @@ class EventEntries implements EntryApi<EnterEvent> {
 
     @Override
     public Optional<EnterEvent> check(Caller caller, BatchedEntry entry) {
-        return check(caller, entry.poolId(), entry.quantity(), entry.key(), entry.ticket());
+        return check(
+                caller,
+                entry.poolId(),
+                entry.quantity(),
+                entry.key(),
+                entry.ticket(),
+                entry.arrivedAt());
     }
 
     /// Needs no database while the event is cached.
     ///
+    /// @param arrivedAt at the gateway; null for now
     /// @return empty if there is no release with this id, which may be that of an allocation
     /// @throws ProblemException if the customer may not enter any sale event now
     Optional<EnterEvent> check(
-            Caller caller, UUID id, int quantity, @Nullable String key, @Nullable String ticket) {
+            Caller caller,
+            UUID id,
+            int quantity,
+            @Nullable String key,
+            @Nullable String ticket,
+            @Nullable Instant arrivedAt) {
         age.requireForOrdering(caller);
         caller.requireConfirmedEmail();
         closures.requireOpen();
@@ -67,9 +80,11 @@ class EventEntries implements EntryApi<EnterEvent> {
                                 caller.id(),
                                 caller.grade(),
                                 caller.period(),
+                                caller.confirmedAt(),
                                 quantity,
                                 key,
-                                ticket));
+                                ticket,
+                                arrivedAt));
     }
 
     /// Waits until the entry is decided.
@@ -95,7 +110,7 @@ class EventEntries implements EntryApi<EnterEvent> {
                     new Decision.Answer(() -> {
                         throw ineligible();
                     });
-            case Attempt.Again(var after) -> new Decision.Again(after);
+            case Attempt.Again(var after, var keepsPlace) -> new Decision.Again(after, keepsPlace);
             case Attempt.Decided(var result) ->
                     new Decision.Answer(() -> answers.of(entry.event(), result, entry.grade()));
         };

@@ -17,6 +17,8 @@ import com.winemall.starter.web.Download;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.validation.Valid;
 import java.util.Map;
 import java.util.UUID;
@@ -58,12 +60,15 @@ class EventReportController {
         this.history = history;
     }
 
+    @Operation(summary = "Get the statistics of a release")
+    @SecurityRequirements
     @GetMapping("/{id}/statistics")
     StatisticsView statistics(@PathVariable UUID id) {
         find(id);
         return StatisticsView.of(statistics.of(id));
     }
 
+    @Operation(summary = "Compare a release in Redis and in the database")
     @GetMapping("/{id}/audit")
     AuditView audit(@PathVariable UUID id) {
         find(id);
@@ -75,6 +80,8 @@ class EventReportController {
     }
 
     /// All admissions in order. Each line has the hash of the one before, so a change is noticed.
+    @Operation(summary = "Download the admission log of a release")
+    @SecurityRequirements
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id) {
         if (!isComplete(find(id))) {
@@ -93,11 +100,14 @@ class EventReportController {
     }
 
     /// The public keys of admission receipts, as a JWK set.
+    @Operation(summary = "Get the public keys of the receipts of entries")
+    @SecurityRequirements
     @GetMapping("/receipt-keys")
     Map<String, Object> receiptKeys() {
         return receipts.publicKeys();
     }
 
+    @Operation(summary = "List what the customers of a release were told")
     @GetMapping("/{id}/entries")
     PageOf<PastEntry> entries(
             @PathVariable UUID id,
@@ -108,6 +118,7 @@ class EventReportController {
                 history.page(event, outcome, paging), paging, () -> history.count(event, outcome));
     }
 
+    @Operation(summary = "List the customers whose bottles are set aside and not paid for")
     @GetMapping("/{id}/holders")
     PageOf<Holder> holders(@PathVariable UUID id, @Valid Paging paging) {
         var event = find(id).id();

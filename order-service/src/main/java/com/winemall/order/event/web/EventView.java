@@ -1,5 +1,6 @@
 package com.winemall.order.event.web;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.EventId;
 import com.winemall.firstcome.PoolState;
@@ -7,6 +8,7 @@ import com.winemall.firstcome.PoolView;
 import com.winemall.order.event.CallOff;
 import com.winemall.order.event.EventPlan;
 import com.winemall.order.event.EventStatus;
+import com.winemall.order.event.Safeguards;
 import com.winemall.order.event.SaleEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param available units that it has, if they are too few
 /// @param missing units that it needs to open
 /// @param calledOff the merchant's words, if it was called off
+/// @param lotteryHash of the secret that orders the entries before an opening
 /// @param now the server's time, for countdowns on clients whose clock is wrong
 record EventView(
         EventId id,
@@ -37,7 +40,14 @@ record EventView(
         long remaining,
         long waiting,
         @Nullable Long unpaid,
+        @Nullable String lotteryHash,
         Instant now) {
+
+    /// Absent if it has none.
+    @JsonProperty
+    @Nullable Safeguards safeguards() {
+        return plan.safeguards().equals(Safeguards.NONE) ? null : plan.safeguards();
+    }
 
     enum Status {
         SCHEDULED,
@@ -48,7 +58,11 @@ record EventView(
     }
 
     static EventView of(
-            SaleEvent event, @Nullable CallOff callOff, Duration paymentWindow, Instant now) {
+            SaleEvent event,
+            @Nullable CallOff callOff,
+            @Nullable String lotteryHash,
+            Duration paymentWindow,
+            Instant now) {
         boolean over = event.status().isOver();
         boolean isShort = event.missing() > 0;
         return new EventView(
@@ -63,10 +77,16 @@ record EventView(
                 over ? 0 : event.plan().quantity(),
                 0,
                 null,
+                lotteryHash,
                 now);
     }
 
-    static EventView of(SaleEvent event, PoolView pool, Duration paymentWindow, Instant now) {
+    static EventView of(
+            SaleEvent event,
+            PoolView pool,
+            @Nullable String lotteryHash,
+            Duration paymentWindow,
+            Instant now) {
         return new EventView(
                 event.id(),
                 null,
@@ -79,6 +99,7 @@ record EventView(
                 Math.max(0, pool.free() - event.waves().keptAt(now)),
                 pool.waiting(),
                 pool.held(),
+                lotteryHash,
                 now);
     }
 

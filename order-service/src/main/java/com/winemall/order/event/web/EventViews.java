@@ -1,5 +1,6 @@
 package com.winemall.order.event.web;
 
+import com.winemall.firstcome.Lotteries;
 import com.winemall.firstcome.Pools;
 import com.winemall.order.core.OrderTimes;
 import com.winemall.order.event.CallOffs;
@@ -15,12 +16,14 @@ import org.springframework.stereotype.Component;
 class EventViews {
 
     private final Pools pools;
+    private final Lotteries lotteries;
     private final CallOffs callOffs;
     private final OrderTimes times;
     private final Clock clock;
 
-    EventViews(Pools pools, CallOffs callOffs, OrderTimes times, Clock clock) {
+    EventViews(Pools pools, Lotteries lotteries, CallOffs callOffs, OrderTimes times, Clock clock) {
         this.pools = pools;
+        this.lotteries = lotteries;
         this.callOffs = callOffs;
         this.times = times;
         this.clock = clock;
@@ -51,11 +54,13 @@ class EventViews {
                                 ? EventView.of(
                                         event,
                                         Objects.requireNonNull(pools.get(event.id().value())),
+                                        lotteries.hashOf(event.id().value()),
                                         times.reservationWindow(),
                                         now)
                                 : EventView.of(
                                         event,
                                         calledOff.get(event.id()),
+                                        lotteries.hashOf(event.id().value()),
                                         times.reservationWindow(),
                                         now))
                 .toList();

@@ -2,6 +2,7 @@ package com.winemall.order.event.web;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.order.event.EventPlan;
+import com.winemall.order.event.Safeguards;
 import com.winemall.order.event.Tier;
 import com.winemall.order.event.allocation.Leftover;
 import com.winemall.starter.web.InvalidField;
@@ -37,6 +38,7 @@ record NewEvent(
         @Nullable @Min(0) @Max(NewEvent.ARRIVALS_MAX) Integer arrivalsPerSecond,
         @Nullable @Size(max = NewEvent.TIERS_MAX) List<@Valid @NotNull Tier> tiers,
         @Nullable Duration paymentWindow,
+        @Nullable Safeguards safeguards,
         @Nullable EventKind kind,
         @Nullable @Valid Leftover leftover) {
 
@@ -63,6 +65,7 @@ record NewEvent(
                 "paymentWindow",
                 "must be from PT1S to P30D",
                 problems);
+        requireValidSafeguards(plan, problems);
         if (!plan.tiers().isEmpty()) {
             requireValidTiers(plan, problems);
         }
@@ -70,6 +73,24 @@ record NewEvent(
             throw ProblemException.invalid(problems);
         }
         return plan;
+    }
+
+    private static void requireValidSafeguards(EventPlan plan, List<InvalidField> problems) {
+        var window = plan.safeguards().lotteryWindow();
+        require(
+                window == null
+                        || (window.isPositive()
+                                && window.compareTo(Safeguards.LOTTERY_WINDOW_MAX) <= 0),
+                "safeguards.lotteryWindow",
+                "must be from PT1S to PT10M",
+                problems);
+        var confirmed = plan.safeguards().confirmedBefore();
+        require(
+                confirmed == null
+                        || (confirmed.isAfter(Instant.EPOCH) && confirmed.isBefore(plan.endsAt())),
+                "safeguards.confirmedBefore",
+                "must be after 1970, and before endsAt",
+                problems);
     }
 
     /// Every customer is in the last tier, and can have all that is left then.
@@ -122,6 +143,7 @@ record NewEvent(
                 Objects.requireNonNullElse(waitingLine, false),
                 arrivalsPerSecond,
                 Objects.requireNonNullElse(tiers, List.of()),
-                paymentWindow);
+                paymentWindow,
+                Objects.requireNonNullElse(safeguards, Safeguards.NONE));
     }
 }

@@ -13,6 +13,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -69,6 +70,7 @@ class WishController {
         this.allocations = allocations;
     }
 
+    @Operation(summary = "Get the customer's wish")
     @GetMapping("/me")
     OwnWish mine(Caller caller, @PathVariable UUID id) {
         if (allocations.exists(id)) {
@@ -78,6 +80,7 @@ class WishController {
         return wishes.find(known(id), caller.id()).map(OwnWish::of).orElse(OwnWish.NONE);
     }
 
+    @Operation(summary = "Wish for more bottles")
     @PutMapping("/me")
     OwnWish wish(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewWish body) {
         closures.requireOpen();
@@ -100,6 +103,7 @@ class WishController {
         return OwnWish.of(wish);
     }
 
+    @Operation(summary = "Withdraw the customer's wish")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void withdraw(Caller caller, @PathVariable UUID id) {
@@ -114,6 +118,7 @@ class WishController {
         }
     }
 
+    @Operation(summary = "List the wishes for more bottles of a sale event")
     @GetMapping
     PageOf<Wish> all(@PathVariable UUID id, @Valid Paging paging) {
         var event = known(id);
@@ -122,6 +127,7 @@ class WishController {
     }
 
     /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
+    @Operation(summary = "Grant a wish")
     @PostMapping("/{wishId}/grant")
     Wish grant(@PathVariable UUID id, @PathVariable UUID wishId, @Valid @RequestBody NewWish body) {
         closures.requireOpen();

@@ -12,6 +12,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -47,6 +48,7 @@ class CustomerOrderController {
     }
 
     /// Newest first.
+    @Operation(summary = "List a customer's orders")
     @GetMapping
     PageOf<OrderView> list(@PathVariable UUID id, @Valid Paging paging) {
         var customer = new CustomerId(id);
@@ -56,6 +58,7 @@ class CustomerOrderController {
     }
 
     /// The order only sets wine aside. The customer gets a mail, and accepts the terms by paying.
+    @Operation(summary = "Place an order for a customer who calls")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(

@@ -15,6 +15,8 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
 import com.winemall.tokens.Role;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.NotBlank;
@@ -67,11 +69,14 @@ class FulfilmentController {
     }
 
     /// Empty if orders cannot be collected.
+    @Operation(summary = "List the stores in which orders can be collected")
     @GetMapping("/api/stores")
     List<Store> stores() {
         return settings.pickup() ? settings.stores() : List.of();
     }
 
+    @Operation(summary = "Get the ways in which orders reach customers")
+    @SecurityRequirements
     @GetMapping("/api/fulfilment")
     Offered offered() {
         return new Offered(
@@ -82,6 +87,7 @@ class FulfilmentController {
     }
 
     /// Sets how an order that is not paid yet reaches its customer, and with it the delivery cost.
+    @Operation(summary = "Choose pick-up or delivery for an unpaid order")
     @PutMapping("/api/orders/{id}/fulfilment")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
         var wanted = body.resolve(settings, law.country(), "");
@@ -94,6 +100,7 @@ class FulfilmentController {
     }
 
     /// Changes address and note of an order until it is packed.
+    @Operation(summary = "Change the address of an order")
     @PutMapping("/api/orders/{id}/address")
     OrderView changeAddress(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody AddressChange body) {
@@ -113,23 +120,27 @@ class FulfilmentController {
     }
 
     /// The answer has the address for the label: it does not change any more.
+    @Operation(summary = "Mark an order as packed")
     @PostMapping("/api/orders/{id}/packing")
     OrderView pack(@PathVariable UUID id) {
         return byStaff(id, FulfilmentRules::pack);
     }
 
+    @Operation(summary = "Mark an order as not packed")
     @DeleteMapping("/api/orders/{id}/packing")
     OrderView unpack(@PathVariable UUID id) {
         return byStaff(id, FulfilmentRules::unpack);
     }
 
     /// The names of the carriers in the shop's country whose parcels get a link.
+    @Operation(summary = "List the carriers whose parcels can be tracked")
     @GetMapping("/api/carriers")
     List<String> carriers() {
         return carriers.namesIn(law.country());
     }
 
     /// The orders that wait under the code that a customer shows.
+    @Operation(summary = "Find the orders that wait under a pick-up code")
     @GetMapping("/api/pickups")
     List<OrderView> under(Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
         return finding
@@ -142,6 +153,7 @@ class FulfilmentController {
                 .toList();
     }
 
+    @Operation(summary = "Mark an order as ready for pick-up")
     @PostMapping("/api/orders/{id}/readiness")
     OrderView ready(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
@@ -151,6 +163,7 @@ class FulfilmentController {
         return byStaff(id, it -> it.ready(store, code));
     }
 
+    @Operation(summary = "Hand an order over in a store")
     @PostMapping("/api/orders/{id}/collection")
     OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
         return byStaff(id, it -> it.collect(digitsOf(body.code()), caller.id(), caller.name()));
@@ -162,17 +175,20 @@ class FulfilmentController {
     }
 
     /// Repeated with other details, it corrects them, or adds parcels.
+    @Operation(summary = "Record or correct the shipment of an order")
     @PostMapping("/api/orders/{id}/shipment")
     OrderView ship(@PathVariable UUID id, @Valid @RequestBody NewShipment body) {
         var shipment = carriers.shipment(body.carrier().strip(), body.numbers());
         return byStaff(id, it -> it.ship(shipment));
     }
 
+    @Operation(summary = "Withdraw a shipment that did not leave")
     @DeleteMapping("/api/orders/{id}/shipment")
     OrderView withdraw(@PathVariable UUID id) {
         return byStaff(id, FulfilmentRules::withdrawShipment);
     }
 
+    @Operation(summary = "Record that an order has arrived")
     @PostMapping("/api/orders/{id}/delivery")
     OrderView deliver(@PathVariable UUID id) {
         return byStaff(id, FulfilmentRules::deliver);
@@ -198,6 +214,8 @@ class FulfilmentController {
                                 case DISPUTE ->
                                         "Its payment is disputed. Wait for the bank's decision";
                                 case CHARGEBACK -> "The bank has taken the money back. Cancel it";
+                                case REVIEW ->
+                                        "It resembles another order of its release. Clear or cancel it first";
                             },
                             Map.of("hold", hold));
             case Outcome.TooCheap _ ->

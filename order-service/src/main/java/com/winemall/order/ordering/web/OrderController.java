@@ -10,6 +10,7 @@ import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -46,6 +47,7 @@ class OrderController {
 
     /// Accepts an order. The saga then decides in the background; with `Prefer: wait` the answer
     /// waits for its decision.
+    @Operation(summary = "Place an order")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -102,6 +104,7 @@ class OrderController {
         return PageOf.of(page, paging, () -> orders.count(caller.id(), status)).map(OrderView::of);
     }
 
+    @Operation(summary = "Get an order")
     @GetMapping("/{id}")
     OrderView one(Caller caller, @PathVariable UUID id) {
         return orders.find(new OrderId(id))

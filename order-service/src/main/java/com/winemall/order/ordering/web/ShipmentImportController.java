@@ -9,6 +9,7 @@ import com.winemall.order.ordering.OrderBatches;
 import com.winemall.order.ordering.OrderList;
 import com.winemall.order.ordering.web.FulfilmentController.NewShipment;
 import com.winemall.starter.web.Caller;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.constraints.Size;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,6 +46,7 @@ class ShipmentImportController {
     /// The same file again changes nothing.
     ///
     /// @param carrier of rows that name none
+    @Operation(summary = "Import a carrier's file of tracking numbers")
     @PostMapping(
             path = "/api/shipments/imports",
             consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)

@@ -49,7 +49,10 @@ class StaffOrderController {
 
     /// One operation with [OrderController#own], because OpenAPI has one for each method and path.
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    @Operation(operationId = "orderList", tags = "Order")
+    @Operation(
+            operationId = "orderList",
+            tags = "Order",
+            summary = "List the customer's orders, or search all orders")
     @Parameter(
             name = "scope",
             in = ParameterIn.QUERY,

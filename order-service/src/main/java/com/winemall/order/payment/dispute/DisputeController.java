@@ -9,6 +9,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.UUID;
@@ -39,6 +40,7 @@ class DisputeController {
     }
 
     /// The open disputes, or all of one order.
+    @Operation(summary = "List disputed payments")
     @GetMapping("/api/payments/disputes")
     PageOf<Disputes.OfOrder> list(
             @RequestParam(required = false) @Nullable UUID orderId, @Valid Paging paging) {
@@ -50,6 +52,7 @@ class DisputeController {
     }
 
     /// Records what the bank has decided, where the provider does not tell it.
+    @Operation(summary = "Record the bank's decision about a dispute")
     @PostMapping("/api/payments/disputes/{orderId}/decision")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void decide(Caller caller, @PathVariable UUID orderId, @Valid @RequestBody Decision body) {

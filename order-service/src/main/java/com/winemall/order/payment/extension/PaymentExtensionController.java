@@ -9,6 +9,7 @@ import com.winemall.order.ordering.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -25,6 +26,7 @@ class PaymentExtensionController {
 
     /// Moves the payment deadline by one payment window, up to ten times, while no other order is
     /// queued for the wine.
+    @Operation(summary = "Ask for more time to pay")
     @PostMapping("/api/orders/{id}/payment-extensions")
     OrderView extend(Caller caller, @PathVariable UUID id) {
         var outcome = extending.handle(new OrderId(id), caller.id());

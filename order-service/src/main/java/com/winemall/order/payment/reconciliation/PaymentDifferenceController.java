@@ -3,6 +3,7 @@ package com.winemall.order.payment.reconciliation;
 import com.winemall.order.payment.reconciliation.PaymentDifferences.Listed;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -16,6 +17,7 @@ class PaymentDifferenceController {
         this.differences = differences;
     }
 
+    @Operation(summary = "List the payments that differ from the provider's ledger")
     @GetMapping("/api/payments/differences")
     PageOf<Listed> list(@Valid Paging paging) {
         var page = differences.list(paging.after(), paging.offset(), paging.size());

@@ -7,6 +7,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -38,6 +39,7 @@ class OpenRefundController {
         this.calls = calls;
     }
 
+    @Operation(summary = "List the refunds that customers wait for")
     @GetMapping
     PageOf<Refund> list(
             @RequestParam(required = false) @Nullable RefundState state, @Valid Paging paging) {
@@ -49,12 +51,14 @@ class OpenRefundController {
     }
 
     /// Asks the provider once more.
+    @Operation(summary = "Ask the provider for a failed refund again")
     @PostMapping("/{id}/retry")
     Refund retry(@PathVariable UUID id) {
         return calls.change(find(id), rules -> rules.retry(id)).orElseThrow(() -> notFailed(id));
     }
 
     /// Records that staff have paid it in another way, and tells the customer.
+    @Operation(summary = "Record that staff have paid a refund in another way")
     @PostMapping("/{id}/settlement")
     Refund settle(Caller caller, @PathVariable UUID id, @Valid @RequestBody Settlement body) {
         var words = body.settlement().strip();

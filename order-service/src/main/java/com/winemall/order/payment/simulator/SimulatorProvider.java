@@ -168,6 +168,14 @@ class SimulatorProvider implements PaymentProvider {
     }
 
     @Override
+    public CardLookup cardOf(Charge charge) {
+        var reply = http.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
+        return reply.isDone()
+                ? new CardFound(reply.body().at("/terms/fingerprint").asStringOpt().orElse(null))
+                : reply.unknown();
+    }
+
+    @Override
     public LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
         var reply =
                 http.send(it ->

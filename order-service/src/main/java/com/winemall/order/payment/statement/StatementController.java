@@ -8,6 +8,7 @@ import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,6 +38,7 @@ class StatementController {
     }
 
     /// Each payment and refund on the day that its money moved, and their sums.
+    @Operation(summary = "Download the statement of payments and refunds")
     @GetMapping(path = "/api/payments/statement", produces = XlsxWriter.TYPE)
     ResponseEntity<StreamingResponseBody> statement(
             HttpServletRequest request,

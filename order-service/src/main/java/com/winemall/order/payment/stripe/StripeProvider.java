@@ -262,6 +262,22 @@ class StripeProvider implements PaymentProvider {
         }
     }
 
+    @Override
+    public CardLookup cardOf(Charge charge) {
+        try {
+            return new CardFound(
+                    Optional.ofNullable(charge.reference())
+                            .flatMap(this::look)
+                            .map(PaymentIntent::getLatestChargeObject)
+                            .map(paid -> paid.getPaymentMethodDetails())
+                            .map(method -> method.getCard())
+                            .map(card -> card.getFingerprint())
+                            .orElse(null));
+        } catch (StripeCalls.Failure e) {
+            return new Unknown(e.reason());
+        }
+    }
+
     private List<com.stripe.model.Dispute> disputesOf(PaymentIntent intent) {
         var paid = intent.getLatestChargeObject();
         if (paid == null || !paid.getDisputed()) {

@@ -16,9 +16,11 @@ import com.winemall.order.ordering.Orders;
 import com.winemall.order.ordering.web.OrderProblem;
 import com.winemall.order.ordering.web.OrderView;
 import com.winemall.order.payment.PayOrderHandler;
+import com.winemall.order.review.Reviews;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
@@ -44,15 +46,19 @@ class PaymentController {
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
     private final Orders orders;
+    private final Reviews reviews;
 
-    PaymentController(PayOrderHandler paying, PaymentProvider provider, Orders orders) {
+    PaymentController(
+            PayOrderHandler paying, PaymentProvider provider, Orders orders, Reviews reviews) {
         this.paying = paying;
         this.provider = provider;
         this.orders = orders;
+        this.reviews = reviews;
     }
 
     /// Says where the customer's browser goes to pay. What is charged is the order's total,
     /// whatever amount the browser comes back with.
+    @Operation(summary = "Begin a payment at the provider's page")
     @PostMapping("/api/orders/{id}/payment-sessions")
     @ResponseStatus(HttpStatus.CREATED)
     PaymentSession start(
@@ -68,6 +74,7 @@ class PaymentController {
                 .ifPresent(refusal -> {
                     throw problem(refusal);
                 });
+        reviews.noteMailbox(order, caller.mailbox());
         if (body != null && body.termsVersion() != null) {
             orders.rememberTerms(order.id(), body.termsVersion());
         }
@@ -89,6 +96,7 @@ class PaymentController {
 
     /// Pays an order. The answer waits a few seconds for the capture; 202 means that it is still
     /// under way.
+    @Operation(summary = "Pay an order")
     @PostMapping("/api/orders/{id}/payment")
     @ApiResponse(responseCode = "200", description = "PREPARING", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "202", description = "Still PAYING", useReturnTypeSchema = true)
@@ -96,7 +104,10 @@ class PaymentController {
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentRequest body) {
         var command = new PayOrder(new OrderId(id), caller.id(), new PaymentToken(body.token()));
         return switch (paying.handle(command)) {
-            case Outcome.Taken(var order) -> taken(order);
+            case Outcome.Taken(var order) -> {
+                reviews.noteMailbox(order, caller.mailbox());
+                yield taken(order);
+            }
             case Outcome.Declined(var order, var reason) ->
                     throw new ProblemException(
                             OrderProblem.PAYMENT_DECLINED,

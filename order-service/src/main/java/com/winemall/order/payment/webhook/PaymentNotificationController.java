@@ -8,6 +8,8 @@ import com.winemall.order.core.PaymentProvider.Irrelevant;
 import com.winemall.order.core.PaymentProvider.Unknown;
 import com.winemall.order.ordering.web.OrderProblem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +36,8 @@ class PaymentNotificationController {
         this.notices = notices;
     }
 
+    @Operation(summary = "Receive a signed webhook of the payment provider")
+    @SecurityRequirements
     @PostMapping("/api/payments/notifications")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void receive(

@@ -34,13 +34,15 @@ class EventEntriesTest {
                         isConfirmed,
                         isAdult,
                         Grade.STANDARD,
-                        AccountPeriod.UNLIMITED);
+                        AccountPeriod.UNLIMITED,
+                        null,
+                        null);
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() ->
                         entries.check(
                                 caller,
-                                new BatchedEntry(UUID.randomUUID(), "token", 1, null, null)))
+                                new BatchedEntry(UUID.randomUUID(), "token", 1, null, null, null)))
                 .matches(refusal -> refusal.problem().code().equals(code));
     }
 }

@@ -14,6 +14,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -62,18 +63,21 @@ class StockController {
         this.clock = clock;
     }
 
+    @Operation(summary = "Get the stock of a wine")
     @GetMapping("/stock")
     StockView stock(@PathVariable UUID id) {
         return queries.stock(new ProductId(id), clock.instant())
                 .orElseThrow(() -> ProductProblem.notFound(id));
     }
 
+    @Operation(summary = "List the stock movements of a wine")
     @GetMapping("/movements")
     PageOf<MovementView> movements(@PathVariable UUID id, @Valid MovementPaging paging) {
         stock(id);
         return queries.movements(new ProductId(id), paging.withoutAfter(), paging.after());
     }
 
+    @Operation(summary = "Receive bottles into the stock")
     @PostMapping("/receipts")
     StockView receive(@PathVariable UUID id, @Valid @RequestBody Receipt receipt) {
         return switch (count(new ProductId(id), receipt)) {
@@ -98,6 +102,7 @@ class StockController {
                                 "Nothing was counted. Name another event, or none"));
     }
 
+    @Operation(summary = "Correct the stock of a wine")
     @PostMapping("/corrections")
     @TakesIdempotencyKey
     @ApiResponse(

@@ -1,0 +1,68 @@
+package com.winemall.notification.customer;
+
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.Mails;
+import com.winemall.starter.messaging.BatchListener;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/// Writes the mails with a link that confirms an address, resets a password or accepts an
+/// invitation.
+@Component
+class LinkListener extends BatchListener<UserEvent.LinkRequest> {
+
+    private final Mails mails;
+
+    LinkListener(Mails mails) {
+        super(Topics.USER_LINKS, "links");
+        this.mails = mails;
+    }
+
+    @Override
+    protected void handle(List<UserEvent.LinkRequest> requests) {
+        mails.write(requests.stream().flatMap(this::mails).toList());
+    }
+
+    Stream<Mail> mails(UserEvent.LinkRequest request) {
+        return switch (request) {
+            case UserEvent.EmailConfirmationRequested it -> {
+                var cause = it.customerId() + "/" + it.at();
+                yield Stream.concat(
+                        mail(
+                                cause,
+                                address(it.email(), it.locale()),
+                                new MailContent.EmailConfirmation(it.token())),
+                        Optional.ofNullable(it.previousEmail())
+                                .map(previous -> address(previous, it.locale()))
+                                .stream()
+                                .flatMap(to ->
+                                        mail(cause, to, MailContent.EmailChange.to(it.email()))));
+            }
+            case UserEvent.PasswordResetRequested it ->
+                    mail(
+                            it.customerId() + "/" + it.at(),
+                            address(it.email(), it.locale()),
+                            new MailContent.PasswordReset(it.token()));
+            case UserEvent.StaffInvited it ->
+                    mail(
+                            it.customerId() + "/" + it.at(),
+                            address(it.email(), it.locale()),
+                            new MailContent.StaffInvitation(it.token()));
+        };
+    }
+
+    private static Addressee address(String email, String locale) {
+        return new Addressee.Address(email, MailLanguage.of(locale));
+    }
+
+    private Stream<Mail> mail(String cause, Addressee to, MailContent content) {
+        return Stream.of(new Mail(mails.newId(), cause, null, to, content));
+    }
+}

@@ -1,0 +1,121 @@
+import { ConfirmButton } from "../../common/ConfirmButton";
+import { call } from "../../common/session";
+import { useLoaded } from "../../common/useLoaded";
+import type { ReviewGroup } from "../api";
+import { CustomerMessage, Table } from "../Board";
+import { OrderLink, shortId } from "../order/OrdersPage";
+import { Section } from "../Section";
+import { text } from "../text";
+
+const PACE = 10_000;
+
+/** The orders of a release that one person may have placed, side by side. */
+export function Reviews({ of }: { of: string }) {
+  const { data, isAway, reload } = useLoaded<ReviewGroup[]>(
+    `/api/events/${of}/reviews`,
+    () => PACE,
+  );
+  return (
+    <Section title={text.review.title}>
+      {isAway && <p role="status">{text.partAway}</p>}
+      {data?.length === 0 && <p class="soft">{text.review.none}</p>}
+      {data?.map((group) => (
+        <Group key={group.orders[0]!.id} of={group} reload={reload} />
+      ))}
+    </Section>
+  );
+}
+
+function Group({
+  of: { shared, orders },
+  reload,
+}: {
+  of: ReviewGroup;
+  reload: () => Promise<void>;
+}) {
+  const words = text.review;
+  const title =
+    shared.length > 0
+      ? words.shared(shared.map((trait) => words.traits[trait]).join(", "))
+      : words.changed;
+  return (
+    <>
+      <h3>{title}</h3>
+      <Table label={`${title}, ${shortId(orders[0]!.id)}`}>
+        <thead>
+          <tr>
+            {[text.order, text.customer, words.destination, text.bottles, words.decision].map(
+              (column) => (
+                <th scope="col">{column}</th>
+              ),
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {orders.map(
+            ({ id, customerId, name, email, address, quantity, status, held, clearedBy }) => (
+              <tr key={id}>
+                <td>
+                  <OrderLink id={id} />
+                </td>
+                <td>
+                  <a href={`/console/customers/${customerId}`}>{name ?? shortId(customerId)}</a>
+                  <br />
+                  {email}
+                </td>
+                <td>
+                  {address &&
+                    [address.recipient, address.phone, address.line1, address.line2]
+                      .filter(Boolean)
+                      .join(", ")}
+                </td>
+                <td>{quantity}</td>
+                <td>
+                  {held ? (
+                    <Decision order={id} reload={reload} />
+                  ) : clearedBy ? (
+                    words.clearedBy(clearedBy)
+                  ) : (
+                    text.orderStates[status]
+                  )}
+                </td>
+              </tr>
+            ),
+          )}
+        </tbody>
+      </Table>
+    </>
+  );
+}
+
+function Decision({ order, reload }: { order: string; reload: () => Promise<void> }) {
+  const words = text.review;
+  const post = async (what: string, body?: object) => {
+    await call("POST", `/api/orders/${order}/${what}`, { body });
+    await reload();
+  };
+  return (
+    <div class="row">
+      <ConfirmButton
+        label={words.clear}
+        title={words.clearTitle}
+        keep={text.keep}
+        action={() => post("clearance")}
+      >
+        <p>{words.clearDetail}</p>
+      </ConfirmButton>
+      <ConfirmButton
+        label={words.takeBack}
+        title={words.takeBackTitle}
+        keep={text.keep}
+        class="danger"
+        action={({ message }) =>
+          post("cancellation", { reason: words.title, ...(message && { message }) })
+        }
+      >
+        <p>{words.takeBackDetail}</p>
+        <CustomerMessage />
+      </ConfirmButton>
+    </div>
+  );
+}
