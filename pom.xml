@@ -24,6 +24,7 @@
     <module>libs/tokens</module>
     <module>libs/service-starter</module>
     <module>libs/first-come</module>
+    <module>libs/spreadsheets</module>
     <!-- Its tests take longest, so a parallel build starts it before coupon-service. -->
     <module>order-service</module>
     <module>product-service</module>
@@ -66,6 +67,7 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <altcha.version>1.3.0</altcha.version>
     <zxing.version>3.5.4</zxing.version>
+    <spring-modulith.version>2.1.1</spring-modulith.version>
 
     <!-- the pages -->
     <marked.version>18.1.3</marked.version>
@@ -194,9 +196,22 @@
       </dependency>
       <dependency>
         <groupId>com.winemall</groupId>
-        <artifactId>tokens</artifactId>
-        <version>${project.version}</version>
-      </dependency>
+        <artifactId>tokens</artifactId><version>${project.version}</version></dependency>
+    <dependency>
+      <groupId>com.winemall</groupId>
+      <artifactId>spreadsheets</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-api</artifactId>
+      <version>${spring-modulith.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-core</artifactId>
+      <version>${spring-modulith.version}</version>
+    </dependency>
       <dependency>
         <!-- Its default sender is OkHttp, which is Kotlin; the JDK's client sends as well. Metrics are scraped, not pushed. -->
         <groupId>org.springframework.boot</groupId>

@@ -9,7 +9,7 @@
 
   <artifactId>order-service</artifactId>
   <name>order-service</name>
-  <description>Orders: placing, paying, history, cancellation, deadlines, delivery, sale events</description>
+  <description>Orders: placing, paying, history, cancellation, deadlines, delivery, limited sales</description>
 
   <dependencies>
     <dependency>
@@ -47,12 +47,17 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel</artifactId>
+      <groupId>com.winemall</groupId>
+      <artifactId>spreadsheets</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.poi</groupId>
-      <artifactId>poi-ooxml</artifactId>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-core</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.portone</groupId>

@@ -99,5 +99,11 @@
       <artifactId>service-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- PostgreSQL's driver is annotated with it, and the compiler wants to see the annotations. -->
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>

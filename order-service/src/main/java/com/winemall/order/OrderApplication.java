@@ -1,10 +1,12 @@
 package com.winemall.order;
 
-import com.winemall.order.core.FulfilmentSettings;
-import com.winemall.order.core.OrderSettings;
-import com.winemall.order.core.OrderTimes;
-import com.winemall.order.core.PaymentMode;
-import com.winemall.order.core.PaymentSettings;
+import org.springframework.context.annotation.Import;
+import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.order.orders.core.FulfilmentSettings;
+import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentSettings;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.Retention;
 import com.winemall.settings.ShopCurrency;
@@ -22,6 +24,7 @@ import org.springframework.http.HttpMethod;
 @SpringBootApplication
 @ConfigurationPropertiesScan
 @EnableConfigurationProperties({ConsumerLaw.class, Retention.class, ShopUrl.class, Trial.class})
+@Import(PostgresNotifications.class)
 public class OrderApplication {
 
     public static void main(String[] arguments) {

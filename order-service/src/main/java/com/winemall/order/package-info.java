@@ -1,4 +1,4 @@
-/// order-service: orders, payments and sale events.
+/// order-service: orders, payments and limited sales. Each subpackage is a module (ADR 54).
 @NullMarked
 package com.winemall.order;
 

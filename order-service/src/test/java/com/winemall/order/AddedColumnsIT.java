@@ -4,7 +4,7 @@ import static com.winemall.order.Shop.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.ordering.OutcomeHandler;
+import com.winemall.order.orders.OutcomeHandler;
 import com.winemall.test.AddedColumns;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.winemall.order;
 
-import com.winemall.order.event.GuestList;
-import com.winemall.order.event.KnownMembers;
-import com.winemall.order.payment.RememberingProvider;
+import com.winemall.order.sales.GuestList;
+import com.winemall.order.sales.KnownMembers;
+import com.winemall.order.payments.RememberingProvider;
 import com.winemall.starter.secret.LocalMall;
 import com.winemall.test.ServiceTest;
 import java.lang.annotation.ElementType;

@@ -1,16 +1,16 @@
 package com.winemall.simulation;
 
-import com.winemall.order.core.Charge;
-import com.winemall.order.core.PaymentProvider;
-import com.winemall.order.core.PaymentProvider.Authorization;
-import com.winemall.order.core.PaymentProvider.Capture;
-import com.winemall.order.core.PaymentProvider.Found;
-import com.winemall.order.core.PaymentProvider.NotDone;
-import com.winemall.order.core.PaymentProvider.RefundAnswer;
-import com.winemall.order.core.PaymentProvider.RefundRequest;
-import com.winemall.order.core.PaymentProvider.Release;
-import com.winemall.order.core.PaymentProvider.Unknown;
-import com.winemall.order.core.PaymentToken;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.Authorization;
+import com.winemall.order.orders.core.PaymentProvider.Capture;
+import com.winemall.order.orders.core.PaymentProvider.Found;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.PaymentProvider.Release;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.simulation.SimulatedProvider.Card;
 import java.net.URI;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.core.Order;
-import com.winemall.order.ordering.OrderChangeListener;
-import com.winemall.order.ordering.Orders;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.OrderChangeListener;
+import com.winemall.order.orders.Orders;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

@@ -1,7 +1,7 @@
 package com.winemall.order.live;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.winemall.order.ordering.web.OrderView;
+import com.winemall.order.orders.web.OrderView;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package com.winemall.order.live;
 
-import com.winemall.order.notifications.NotificationListener;
-import com.winemall.order.notifications.PostgresNotifications;
+import com.winemall.starter.notifications.NotificationListener;
+import com.winemall.starter.notifications.PostgresNotifications;
 import java.util.Collection;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;

@@ -7,7 +7,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Id;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.ordering.Orders;
+import com.winemall.order.orders.Orders;
 import com.winemall.starter.worker.Worker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

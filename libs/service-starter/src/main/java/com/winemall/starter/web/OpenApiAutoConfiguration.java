@@ -1,5 +1,6 @@
 package com.winemall.starter.web;
 
+import io.swagger.v3.oas.annotations.tags.Tag;
 import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
 import static org.springframework.http.MediaType.APPLICATION_PROBLEM_JSON_VALUE;
 
@@ -47,7 +48,7 @@ public class OpenApiAutoConfiguration {
 
     /// `OrderController.place` becomes `orderPlace`, with the tag `Order`. Generated clients name
     /// their methods and classes after these; springdoc's own ids are numbered, and change when
-    /// another method is added.
+    /// another method is added. A controller that was renamed keeps its earlier name in a [Tag].
     @Bean
     OperationCustomizer operationNames() {
         return (operation, handler) -> {
@@ -55,7 +56,9 @@ public class OpenApiAutoConfiguration {
             if (declared != null && !declared.operationId().isEmpty()) {
                 return operation.tags(new ArrayList<>(List.of(declared.tags())));
             }
-            var subject = handler.getBeanType().getSimpleName().replaceFirst("Controller$", "");
+            var controller = handler.getBeanType();
+var tag = controller.getAnnotation(Tag.class);
+var subject = tag == null ? controller.getSimpleName().replaceFirst("Controller$", "") : tag.name();
             return operation
                     .tags(new ArrayList<>(List.of(subject)))
                     .operationId(

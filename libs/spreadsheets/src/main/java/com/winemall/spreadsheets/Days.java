@@ -1,0 +1,36 @@
+package com.winemall.spreadsheets;
+
+import com.winemall.starter.web.ProblemException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+
+/// Whole days in the shop's zone.
+///
+/// @param start of the first day; null for no limit
+/// @param end of the last day, exclusive; null for no limit
+public record Days(@Nullable Instant start, @Nullable Instant end) {
+
+    private static final int YEAR_MAX = 9999;
+
+    /// @param until the last day, which counts
+    /// @throws ProblemException `INVALID_REQUEST` if it is before the first
+    public static Days of(@Nullable LocalDate from, @Nullable LocalDate until, ZoneId zone) {
+        if (from != null && until != null && until.isBefore(from)) {
+            throw ProblemException.invalid("until", "must not be before from");
+        }
+        return new Days(
+                from == null ? null : checked("from", from).atStartOfDay(zone).toInstant(),
+                until == null
+                        ? null
+                        : checked("until", until).plusDays(1).atStartOfDay(zone).toInstant());
+    }
+
+    private static LocalDate checked(String name, LocalDate day) {
+        if (day.getYear() < 1 || day.getYear() >= YEAR_MAX) {
+            throw ProblemException.invalid(name, "must have a year of four digits");
+        }
+        return day;
+    }
+}

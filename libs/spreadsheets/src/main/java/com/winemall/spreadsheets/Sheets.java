@@ -1,0 +1,164 @@
+package com.winemall.spreadsheets;
+
+import com.winemall.starter.web.ProblemException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.poi.poifs.filesystem.FileMagic;
+import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.CellType;
+import org.apache.poi.ss.usermodel.WorkbookFactory;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
+
+/// Reads the first sheet of a file as texts: an Excel workbook (`.xlsx`, `.xls`), or text with
+/// commas, semicolons or tabs.
+public final class Sheets {
+
+    private static final CsvMapper CSV = new CsvMapper();
+
+    /// What Excel means by CSV on Korean Windows.
+    private static final Charset KOREAN = Charset.forName("x-windows-949");
+
+    /// Excel keeps 15 digits of a number.
+    private static final double EXACT_BELOW = 1e15;
+
+    private static final int COLUMNS_MAX = 200;
+
+    /// A workbook is held in memory, at many times this size.
+    private static final int UNPACKED_BYTES_MAX = 4 * 1024 * 1024;
+
+    private Sheets() {}
+
+    /// Rows without any text are left out.
+    ///
+    /// @throws ProblemException `INVALID_REQUEST` if the file cannot be read
+    public static List<Row> read(byte[] file) {
+        try {
+            var magic = FileMagic.valueOf(file);
+            if (magic == FileMagic.OOXML) {
+                requireSmall(file);
+            }
+            var rows =
+                    magic == FileMagic.OOXML || magic == FileMagic.OLE2
+                            ? workbook(file)
+                            : text(file);
+            return rows.stream()
+                    .filter(row -> !row.cells().stream().allMatch(String::isEmpty))
+                    .toList();
+        } catch (ProblemException e) {
+            throw e;
+        } catch (IOException | RuntimeException _) {
+            // POI reports a damaged file with many kinds of exception.
+            throw ProblemException.invalid(
+                    "body",
+                    "cannot be read: save it as an Excel workbook without a password, or as CSV");
+        }
+    }
+
+    private static void requireSmall(byte[] workbook) throws IOException {
+        try (var parts = new ZipArchiveInputStream(new ByteArrayInputStream(workbook))) {
+            int left = UNPACKED_BYTES_MAX;
+            while (parts.getNextEntry() != null) {
+                left -= parts.readNBytes(left + 1).length;
+                if (left < 0) {
+                    throw ProblemException.invalid(
+                            "body", "is too large: save only the sheet with the tracking numbers");
+                }
+            }
+        }
+    }
+
+    private static List<Row> workbook(byte[] file) throws IOException {
+        try (var workbook = WorkbookFactory.create(new ByteArrayInputStream(file))) {
+            List<Row> rows = new ArrayList<>();
+            for (var row : workbook.getSheetAt(0)) {
+                var cells =
+                        IntStream.range(0, Math.min(row.getLastCellNum(), COLUMNS_MAX))
+                                .mapToObj(column -> textOf(row.getCell(column)))
+                                .toList();
+                rows.add(new Row(row.getRowNum() + 1, cells));
+            }
+            return rows;
+        }
+    }
+
+    /// A number that has lost digits keeps its exponent.
+    private static String textOf(@Nullable Cell cell) {
+        if (cell == null) {
+            return "";
+        }
+        var type =
+                cell.getCellType() == CellType.FORMULA
+                        ? cell.getCachedFormulaResultType()
+                        : cell.getCellType();
+        if (type == CellType.NUMERIC) {
+            double number = cell.getNumericCellValue();
+            return number < EXACT_BELOW
+                    ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                    : String.format(Locale.ROOT, "%E", number);
+        }
+        return type == CellType.STRING ? stripped(cell.getStringCellValue()) : "";
+    }
+
+    private static List<Row> text(byte[] file) {
+        var text = decoded(file).replace("\uFEFF", "");
+        var lines =
+                CSV.readerFor(String[].class)
+                        .with(CsvReadFeature.WRAP_AS_ARRAY)
+                        .with(CsvSchema.emptySchema().withColumnSeparator(separator(text)))
+                        .<String[]>readValues(text)
+                        .readAll();
+        return IntStream.range(0, lines.size())
+                .mapToObj(
+                        i -> new Row(i + 1, Stream.of(lines.get(i)).map(Sheets::stripped).toList()))
+                .toList();
+    }
+
+    private static String decoded(byte[] file) {
+        if (file.length > 1 && file[0] == (byte) 0xff && file[1] == (byte) 0xfe) {
+            return new String(file, StandardCharsets.UTF_16);
+        }
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(file)).toString();
+        } catch (CharacterCodingException _) {
+            return new String(file, KOREAN);
+        }
+    }
+
+    /// The one that is in most lines: a title above the table has none, and addresses have commas.
+    private static char separator(String text) {
+        return Stream.of('\t', ';', ',')
+                .max(
+                        Comparator.comparingLong(
+                                it -> text.lines().filter(line -> line.indexOf(it) >= 0).count()))
+                .orElseThrow();
+    }
+
+    /// Programs write `="0123"` or `'0123` to keep Excel from reading a number.
+    private static String stripped(String cell) {
+        return cell.replace('\u00A0', ' ').strip().replaceFirst("^=\"(.*)\"$|^'", "$1");
+    }
+
+    /// @param number as a spreadsheet shows it, from 1
+    public record Row(int number, List<String> cells) {
+
+        /// Empty if there is no such column.
+        public String cell(int column) {
+            return column >= 0 && column < cells.size() ? cells.get(column) : "";
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/// What helps a customer to enter an address: earlier ones, a search, and the rules of countries.
-@NullMarked
-package com.winemall.order.address;
-
-import org.jspecify.annotations.NullMarked;

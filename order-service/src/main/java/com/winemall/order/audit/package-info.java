@@ -1,5 +1,0 @@
-/// Checks of this service's own data.
-@NullMarked
-package com.winemall.order.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package com.winemall.order.backoffice.audit;
+
+import com.winemall.starter.audit.AuditFacts;
+import com.winemall.starter.audit.Invariant;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+class OrderAudit {
+
+    /// What the audit of the whole shop compares with the sagas.
+    @Bean
+    AuditFacts orderStatuses() {
+        return new AuditFacts(
+                "orders",
+                """
+                select id, status, reason, updated_at,
+                       (select sum((line ->> 'quantity')::integer)
+                        from jsonb_array_elements(lines) as line) as units
+                from customer_order
+                where id > :after
+                order by id
+                limit :limit
+                """);
+    }
+
+    /// What the audit of the whole shop compares with the stock. An allocation counts as OPEN while
+    /// it has its units.
+    @Bean
+    AuditFacts saleEvents() {
+        return new AuditFacts(
+                "sale-events",
+                """
+                select id as event_id, product_id, status, quantity, available,
+                       allotments as requests
+                from sale_event
+                where id > :after
+                union all
+                select id, product_id,
+                       case when status in ('SCHEDULED', 'GRANTING', 'KEPT') then 'OPEN'
+                            else status end,
+                       quantity, null, requests
+                from allocation
+                where id > :after
+                order by event_id
+                limit :limit
+                """);
+    }
+
+    /// Payment deadlines and repeated events are due then.
+    @Bean
+    Invariant noOrderIsOverdue() {
+        return new Invariant(
+                "every order that is due is handled (grace 10 s)",
+                """
+                select id || ' is ' || status || ', due at ' || due_at
+                from customer_order
+                where due_at < now() - interval '10 seconds'
+                """);
+    }
+
+    /// Order, payment and reductions change in one transaction, so this needs no grace period.
+    @Bean
+    Invariant everyWonIsAccountedFor() {
+        return new Invariant(
+                "what was paid and not refunded is what the order's remaining bottles cost,"
+                        + " with their delivery",
+                """
+                select customer_order.id || ' costs ' || customer_order.total || ', paid '
+                       || payment.amount || ', refunded ' || payment.refunded || ', retained '
+                       || coalesce(reduced.retained, 0)
+                from payment
+                join customer_order on customer_order.id = payment.order_id
+                left join (
+                    select order_id, sum(amount) as amount, sum(retained) as retained
+                    from order_reduction
+                    group by order_id) as reduced on reduced.order_id = payment.order_id
+                where payment.refunded <> coalesce(reduced.amount, 0)
+                   or payment.status = 'CAPTURED'
+                      and payment.amount - payment.refunded
+                          <> customer_order.total + coalesce(reduced.retained, 0)
+                """);
+    }
+
+    @Bean
+    Invariant reductionsAreSettled() {
+        return new Invariant(
+                "refunds and returned stock are settled (grace 60 s)",
+"""
+select order_id || ', reduced at ' || requested_at || ': no answer about the stock'
+from order_reduction
+where due_at is not null and requested_at < now() - interval '60 seconds'
+union all
+select order_id || ', refund of ' || amount || ': ' || coalesce(error, 'not asked for')
+from refund
+where state = 'REQUESTED' and attempt = 1 and since < now() - interval '60 seconds'
+""");
+    }
+}

@@ -1,0 +1,5 @@
+/// Checks of this service's own data.
+@NullMarked
+package com.winemall.order.backoffice.audit;
+
+import org.jspecify.annotations.NullMarked;

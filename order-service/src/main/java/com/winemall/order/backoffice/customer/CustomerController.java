@@ -1,0 +1,72 @@
+package com.winemall.order.backoffice.customer;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.shop.Members;
+import com.winemall.order.shop.Members.Member;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/customers")
+class CustomerController {
+
+    private final Recipients recipients;
+    private final Participations participations;
+    private final Members members;
+
+    CustomerController(Recipients recipients, Participations participations, Members members) {
+        this.recipients = recipients;
+        this.participations = participations;
+        this.members = members;
+    }
+
+    /// Finds customers by the phone number or the recipient of a delivery. Accounts have no phone
+    /// number; user-service finds them by name and address.
+    @Operation(summary = "Search for customers by the details of a delivery")
+    @GetMapping
+    List<FoundCustomer> find(@Valid CustomerSearch words, HttpServletRequest request) {
+        var found = recipients.matching(words.q());
+        var accounts =
+                members
+                        .withIds(
+                                found.stream().map(Recipients.Recipient::customerId).toList(),
+                                request.getHeader(HttpHeaders.AUTHORIZATION))
+                        .stream()
+                        .collect(Collectors.toMap(Member::id, member -> member));
+        return found.stream()
+                .flatMap(it ->
+                        Stream.ofNullable(accounts.get(it.customerId()))
+                                .map(member ->
+                                        new FoundCustomer(
+                                                member.id(),
+                                                member.name(),
+                                                member.email(),
+                                                it.name(),
+                                                it.phone())))
+                .toList();
+    }
+
+    @Operation(summary = "List the sale events that a customer took part in")
+    @GetMapping("/{id}/events")
+    List<Participation> events(@PathVariable UUID id) {
+        return participations.of(new CustomerId(id));
+    }
+
+    record CustomerSearch(@NotBlank @Size(max = 200) String q) {}
+
+    /// @param recipient of the newest delivery that matches, as is the phone number
+    record FoundCustomer(
+            CustomerId id, String name, String email, String recipient, String phone) {}
+}

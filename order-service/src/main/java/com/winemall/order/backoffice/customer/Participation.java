@@ -1,0 +1,53 @@
+package com.winemall.order.backoffice.customer;
+
+import com.winemall.contracts.EventId;
+import com.winemall.order.orders.web.OrderView;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What one customer did in a release or an allocation, and what came of it.
+///
+/// @param quantity of the whole event
+/// @param calledOff the merchant's words, if it was called off
+/// @param attempts oldest first; without those that became an order
+/// @param orders oldest first
+/// @param share absent in a release
+/// @param wished units beyond the limit or the share
+/// @param granted of these; their orders are among the others
+/// @param isOver whether nothing more is sold or granted by itself
+record Participation(
+        EventId eventId,
+        String name,
+        int quantity,
+        Instant opensAt,
+        Instant endsAt,
+        boolean isOver,
+        @Nullable String calledOff,
+        List<Attempt> attempts,
+        List<OrderView> orders,
+        @Nullable OfferedShare share,
+        int wished,
+        int granted) {
+
+    /// @param position in the queue: now, or when it ended without a unit for this customer
+    /// @param lastSoldAt for `SOLD_OUT`: when the last unit before this attempt was taken
+    record Attempt(
+            Result result, Instant at, @Nullable Integer position, @Nullable Instant lastSoldAt) {}
+
+    enum Result {
+        WAITING,
+        /// The customer left the queue.
+        LEFT,
+        /// The queue ended, or too few units could come back.
+        NOT_SERVED,
+        SOLD_OUT,
+        ALREADY_ENTERED,
+        INELIGIBLE,
+        EVENT_NOT_OPEN,
+        EVENT_CLOSED
+    }
+
+    /// @param removed whether staff took the customer off the list
+    record OfferedShare(int quantity, boolean declined, boolean removed) {}
+}

@@ -1,0 +1,210 @@
+package com.winemall.order.backoffice.customer;
+
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.backoffice.customer.Participation.Attempt;
+import com.winemall.order.backoffice.customer.Participation.OfferedShare;
+import com.winemall.order.backoffice.customer.Participation.Result;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.web.OrderView;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Gathers what the tables of releases and allocations have about one customer.
+@Repository
+class Participations {
+
+    private static final int EVENTS_MAX = 20;
+
+    private final JdbcClient jdbc;
+    private final Orders orders;
+    private final Clock clock;
+
+    Participations(JdbcClient jdbc, Orders orders, Clock clock) {
+        this.jdbc = jdbc;
+        this.orders = orders;
+        this.clock = clock;
+    }
+
+    /// Newest first. The last three releases are listed without an attempt, too, as long as their
+    /// refusals are stored: that no attempt arrived is an answer as well.
+    List<Participation> of(CustomerId customer) {
+        var attempts = attempts(customer);
+        var ordered = orders(customer);
+        return jdbc.sql(
+                        """
+                        select event.id, name, event.quantity, opens_at, ends_at,
+                               status not in ('SCHEDULED', 'ALLOTTING', 'OPEN') as is_over,
+                               message as called_off, null::integer as share, false as declined,
+                               false as removed, coalesce(wish.quantity, 0) as wished,
+                               coalesce(wish.granted, 0) as granted
+                        from sale_event event
+                        left join event_call_off on event_call_off.event_id = event.id
+                        left join wish on wish.event_id = event.id and customer_id = :customer
+                        where event.id = any(:events::uuid[])
+                           or event.id in (select id
+                                           from sale_event
+                                           where opens_at <= :now and price is not null
+                                             and deleted_at is null
+                                             and status not in ('SCHEDULED', 'ALLOTTING')
+                                             and ends_at > :now::timestamptz - interval '30 days'
+                                           order by opens_at desc
+                                           limit 3)
+                        union all
+                        select id, name, allocation.quantity, opened_at, ends_at,
+                               status not in ('OPEN', 'GRANTING'), null, share.quantity, declined,
+                               removed, wished,
+                               (select coalesce(sum(log.quantity), 0)::integer
+                                from allocation_log log
+                                where log.allocation_id = allocation.id and action = 'GRANTED'
+                                  and log.customer_id = :customer)
+                        from allocation
+                        join allocation_share share on share.allocation_id = allocation.id
+                        where customer_id = :customer and opened_at is not null and deleted_at is null
+                        order by opens_at desc
+                        limit :max
+                        """)
+                .param("customer", customer.value())
+                .param(
+                        "events",
+                        Stream.concat(attempts.keySet().stream(), ordered.keySet().stream())
+                                .map(UUID::toString)
+                                .toArray(String[]::new))
+                .param("now", utc(clock.instant()))
+                .param("max", EVENTS_MAX)
+                .query((row, _) -> {
+                    var id = row.getObject("id", UUID.class);
+                    return participation(
+                            row,
+                            attempts.getOrDefault(id, List.of()),
+                            ordered.getOrDefault(id, List.of()));
+                })
+                .list();
+    }
+
+    private static Participation participation(
+            ResultSet row, List<Attempt> attempts, List<OrderView> orders) throws SQLException {
+        var share = row.getObject("share", Integer.class);
+        return new Participation(
+                new EventId(row.getObject("id", UUID.class)),
+                row.getString("name"),
+                row.getInt("quantity"),
+                instant(row, "opens_at"),
+                instant(row, "ends_at"),
+                row.getBoolean("is_over"),
+                row.getString("called_off"),
+                attempts,
+                orders,
+                share == null
+                        ? null
+                        : new OfferedShare(
+                                share, row.getBoolean("declined"), row.getBoolean("removed")),
+                row.getInt("wished"),
+                row.getInt("granted"));
+    }
+
+    /// Places in queues, and refusals. A place that the version before ended with its event has no
+    /// code.
+    private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
+        Map<UUID, List<Attempt>> attempts = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select pool_id as event_id, arrived_at as at,
+                               case when state = 'WAITING' then 'WAITING'
+                                    when code = 'unserved' or ended_at >= ends_at then 'NOT_SERVED'
+                                    else 'LEFT'
+                               end as result,
+                               (select count(*)::integer + 1
+                                from place ahead
+                                where ahead.pool_id = place.pool_id and ahead.ticket < place.ticket
+                                  and ahead.admitted_at is null
+                                  and (ahead.state = 'WAITING' or ahead.ended_at >= place.ended_at)
+                               ) as position,
+                               null::timestamptz as last_sold_at
+                        from place
+                        join sale_event on sale_event.id = pool_id
+                        where person = :customer and state in ('WAITING', 'LEFT')
+                        union all
+                        select event_id, decided_at, outcome, null,
+                               (select admitted_at
+                                from place
+                                where outcome = 'SOLD_OUT' and pool_id = event_id
+                                  and number is not null and admitted_at <= decided_at
+                                order by number desc
+                                limit 1)
+                        from event_entry
+                        where event_id = any(array(select id from sale_event where deleted_at is null))
+                          and customer_id = :customer
+                          and outcome in ('SOLD_OUT', 'ALREADY_ENTERED', 'INELIGIBLE',
+                                          'EVENT_NOT_OPEN', 'EVENT_CLOSED')
+                        order by at
+                        """)
+                .param("customer", customer.value())
+                .query(row -> {
+                    var result = Result.valueOf(row.getString("result"));
+                    attempts.computeIfAbsent(
+                                    row.getObject("event_id", UUID.class), _ -> new ArrayList<>())
+                            .add(
+                                    new Attempt(
+                                            result,
+                                            instant(row, "at"),
+                                            result == Result.LEFT
+                                                    ? null
+                                                    : row.getObject("position", Integer.class),
+                                            instantOrNull(row, "last_sold_at")));
+                });
+        return attempts;
+    }
+
+    /// The order for a wish that staff granted has no event of its own.
+    private Map<UUID, List<OrderView>> orders(CustomerId customer) {
+        var events =
+                jdbc
+                        .sql(
+                                """
+                                select customer_order.id,
+                                       coalesce(customer_order.event_id, wish.event_id) as event_id
+                                from customer_order
+                                left join wish on wish.order_id = customer_order.id
+                                where customer_order.customer_id = :customer
+                                  and coalesce(customer_order.event_id, wish.event_id) is not null
+                                order by placed_at desc
+                                limit 100
+                                """)
+                        .param("customer", customer.value())
+                        .query((row, _) ->
+                                Map.entry(
+                                        new OrderId(row.getObject("id", UUID.class)),
+                                        row.getObject("event_id", UUID.class)))
+                        .list()
+                        .stream()
+                        .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return orders.findAll(events.keySet()).stream()
+                .sorted(Comparator.comparing(Order::placedAt))
+                .collect(
+                        groupingBy(
+                                order -> Objects.requireNonNull(events.get(order.id())),
+                                mapping(OrderView::forStaff, toList())));
+    }
+}

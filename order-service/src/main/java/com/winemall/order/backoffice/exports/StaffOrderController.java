@@ -1,0 +1,120 @@
+package com.winemall.order.backoffice.exports;
+
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.OrderList.Search;
+import com.winemall.order.orders.Orders;
+import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.ShopCurrency;
+import com.winemall.starter.web.CsvWriter;
+import com.winemall.starter.web.KnownParameters;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Size;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
+
+/// All customers' orders, oldest first.
+@RestController
+@RequestMapping(path = "/api/orders", params = "scope=all")
+class StaffOrderController {
+
+    private final OrderList list;
+    private final Orders orders;
+    private final ConsumerLaw law;
+    private final ShopCurrency currency;
+
+    StaffOrderController(OrderList list, Orders orders, ConsumerLaw law, ShopCurrency currency) {
+        this.list = list;
+        this.orders = orders;
+        this.law = law;
+        this.currency = currency;
+    }
+
+    /// One operation with [OrderController#own], because OpenAPI has one for each method and path.
+    @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+    @Operation(
+            operationId = "orderList",
+            tags = "Order",
+            summary = "List the customer's orders, or search all orders")
+    @Parameter(
+            name = "scope",
+            in = ParameterIn.QUERY,
+            description =
+                    "For staff: all customers' orders. `q`, `refunded`, `from`, `until` and files need it.",
+            schema = @Schema(type = "string", allowableValues = "all"))
+    PageOf<OrderView> all(@Valid Filter filter, @Valid Paging paging) {
+        var search = search(filter);
+        var page = list.page(search, after(paging), paging.offset(), paging.size());
+        return PageOf.of(page, paging, () -> list.count(search)).map(OrderView::forStaff);
+    }
+
+    /// The file has all orders that match, behind `after` if that is given.
+    @GetMapping(produces = "text/csv")
+    ResponseEntity<StreamingResponseBody> csv(
+            HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
+        return CsvWriter.download("orders.csv", file(request, filter, paging)::writeCsv);
+    }
+
+    @GetMapping(produces = XlsxWriter.TYPE)
+    ResponseEntity<StreamingResponseBody> xlsx(
+            HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
+        var file = file(request, filter, paging);
+        return XlsxWriter.download("orders.xlsx", out -> file.writeXlsx(out, law.zone(), currency));
+    }
+
+    private OrderFile file(HttpServletRequest request, Filter filter, Paging paging) {
+        KnownParameters.require(
+                request,
+                "scope",
+                "status",
+                "refunded",
+                "q",
+                "from",
+                "until",
+                "after",
+                "page",
+                "size");
+        return new OrderFile(list, search(filter), after(paging));
+    }
+
+    private Search search(Filter filter) {
+        return new Search(
+                filter.status(),
+                filter.q(),
+                Days.of(filter.from(), filter.until(), law.zone()),
+                filter.refunded());
+    }
+
+    private @Nullable OrderId after(Paging paging) {
+        return paging.after() == null
+                ? null
+                : orders.find(new OrderId(paging.after())).orElseThrow(Paging::unknownAfter).id();
+    }
+
+    /// @param from the first day on which the orders were placed, in the shop's zone
+    /// @param until the last one
+    record Filter(
+            @Nullable OrderStatus status,
+            @Nullable Boolean refunded,
+            @Nullable @Size(max = 200) String q,
+            @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,
+            @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate until) {}
+}

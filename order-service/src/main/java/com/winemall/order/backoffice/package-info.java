@@ -1,0 +1,8 @@
+/// What staff look up: the day, a customer, the audit, statements and exports. This module may read
+/// all tables, and writes none.
+@ApplicationModule(allowedDependencies = {"orders :: *", "orders", "shop"})
+@NullMarked
+package com.winemall.order.backoffice;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

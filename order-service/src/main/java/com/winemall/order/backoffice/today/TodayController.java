@@ -1,0 +1,72 @@
+package com.winemall.order.backoffice.today;
+
+import com.winemall.order.backoffice.statement.MoneyMovements;
+import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
+import com.winemall.spreadsheets.Days;
+import com.winemall.settings.ConsumerLaw;
+import io.swagger.v3.oas.annotations.Operation;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class TodayController {
+
+    private final MoneyMovements money;
+    private final JdbcClient jdbc;
+    private final ConsumerLaw law;
+    private final Clock clock;
+
+    TodayController(MoneyMovements money, JdbcClient jdbc, ConsumerLaw law, Clock clock) {
+        this.money = money;
+        this.jdbc = jdbc;
+        this.law = law;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Get the day's sales, and what is to be packed")
+    @GetMapping("/api/today")
+    Today today() {
+        var day = LocalDate.ofInstant(clock.instant(), law.zone());
+        return new Today(day, salesOn(day), salesOn(day.minusDays(1)), inShop());
+    }
+
+    private Sales salesOn(LocalDate day) {
+        return money.sales(Days.of(day, day, law.zone()));
+    }
+
+    private PaidOrders inShop() {
+        return jdbc.sql(
+                        """
+                        select count(*) filter (where is_to_pack) as to_pack,
+                               min(captured_at) filter (where is_to_pack) as oldest_paid_at,
+                               count(*) filter (where hold is null and in_shop.status = 'PREPARING'
+                                                  and not is_to_pack) as packed,
+                               count(*) filter (where hold is null and in_shop.status = 'READY')
+                                   as ready,
+                               count(*) filter (where hold is not null) as on_hold
+                        from (select id as order_id, status, hold,
+                                     hold is null and status = 'PREPARING' and packed_at is null
+                                         as is_to_pack
+                              from customer_order
+                              where status in ('PREPARING', 'READY')) as in_shop
+                        left join payment using (order_id)
+                        """)
+                .query(PaidOrders.class)
+                .single();
+    }
+
+    /// @param day in the shop's zone
+    record Today(LocalDate day, Sales sales, Sales yesterday, PaidOrders inShop) {}
+
+    /// Paid orders that have not left the shop. Each counts once.
+    ///
+    /// @param oldestPaidAt of those to pack
+    /// @param ready to be collected
+    record PaidOrders(
+            long toPack, @Nullable Instant oldestPaidAt, long packed, long ready, long onHold) {}
+}

@@ -1,6 +1,0 @@
-/// Allocations: the merchant gives each customer a number of bottles and some days to decide. Start
-/// reading at [LockedAllocation].
-@NullMarked
-package com.winemall.order.event.allocation;
-
-import org.jspecify.annotations.NullMarked;

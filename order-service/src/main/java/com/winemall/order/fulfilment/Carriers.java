@@ -1,0 +1,70 @@
+package com.winemall.order.fulfilment;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.contracts.order.Parcel;
+import com.winemall.order.orders.core.Order;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.web.util.UriUtils;
+
+/// The carriers whose parcels get a link to their tracking page.
+///
+/// @param carriers by any key; `application.yaml` has some
+@ConfigurationProperties("winemall.tracking")
+record Carriers(@DefaultValue Map<String, Carrier> carriers) {
+
+    private static final String NUMBER = "{number}";
+
+    /// @param carrier as staff have typed it; an unknown one has no links
+    Order.Shipment shipment(String carrier, List<String> numbers) {
+        var known = carriers.values().stream().filter(it -> it.isCalled(carrier)).findFirst();
+        return new Order.Shipment(
+                carrier,
+                numbers.stream()
+                        .map(number ->
+                                new Parcel(number, known.map(it -> it.link(number)).orElse(null)))
+                        .toList());
+    }
+
+    List<String> namesIn(String country) {
+        return carriers.values().stream()
+                .filter(it -> it.country() == null || it.country().equals(country))
+                .map(it -> it.names().getFirst())
+                .toList();
+    }
+
+    /// @param names that staff may type; the console suggests the first
+    /// @param country where the console suggests it; everywhere if absent
+    /// @param url with `{number}` for the tracking number
+    record Carrier(List<String> names, @Nullable String country, String url) {
+
+        Carrier {
+            if (names == null
+                    || names.isEmpty()
+                    || url == null
+                    || !url.startsWith("https://")
+                    || !url.contains(NUMBER)) {
+                throw new IllegalArgumentException(
+                        "each of winemall.tracking.carriers needs names, and an https url with "
+                                + NUMBER);
+            }
+        }
+
+        boolean isCalled(String name) {
+            return names.stream().anyMatch(it -> joined(it).equalsIgnoreCase(joined(name)));
+        }
+
+        /// Labels print numbers in groups; tracking pages take them joined.
+        String link(String number) {
+            return url.replace(NUMBER, UriUtils.encode(joined(number), UTF_8));
+        }
+
+        private static String joined(String text) {
+            return text.replaceAll("[\\s-]", "");
+        }
+    }
+}

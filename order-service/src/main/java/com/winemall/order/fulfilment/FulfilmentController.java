@@ -1,0 +1,305 @@
+package com.winemall.order.fulfilment;
+
+import com.winemall.order.orders.web.NewFulfilment;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.FulfilmentRules;
+import com.winemall.order.orders.core.FulfilmentRules.Outcome;
+import com.winemall.order.orders.core.FulfilmentSettings;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.Store;
+import com.winemall.order.orders.core.StoreId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.RetryLater;
+import com.winemall.tokens.Role;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.AssertTrue;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// How orders reach their customers: what they can choose, and what staff do.
+@RestController
+class FulfilmentController {
+
+    private static final Logger log = LoggerFactory.getLogger(FulfilmentController.class);
+
+    private final SecureRandom random = new SecureRandom();
+    private final OrderBatches batches;
+    private final FindReadyOrdersHandler finding;
+    private final FulfilmentSettings settings;
+    private final Carriers carriers;
+    private final ConsumerLaw law;
+
+    FulfilmentController(
+            OrderBatches batches,
+            FindReadyOrdersHandler finding,
+            FulfilmentSettings settings,
+            Carriers carriers,
+            ConsumerLaw law) {
+        this.batches = batches;
+        this.finding = finding;
+        this.settings = settings;
+        this.carriers = carriers;
+        this.law = law;
+    }
+
+    /// Empty if orders cannot be collected.
+    @Operation(summary = "List the stores in which orders can be collected")
+    @GetMapping("/api/stores")
+    List<Store> stores() {
+        return settings.pickup() ? settings.stores() : List.of();
+    }
+
+    @Operation(summary = "Get the ways in which orders reach customers")
+    @SecurityRequirements
+    @GetMapping("/api/fulfilment")
+    Offered offered() {
+        return new Offered(
+                settings.pickup(),
+                settings.delivery(),
+                settings.deliveryCost(),
+                settings.deliveryFreeFrom());
+    }
+
+    /// Sets how an order that is not paid yet reaches its customer, and with it the delivery cost.
+    @Operation(summary = "Choose pick-up or delivery for an unpaid order")
+    @PutMapping("/api/orders/{id}/fulfilment")
+    OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
+        var wanted = body.resolve(settings, law.country(), "");
+        var outcome =
+                batches.change(
+                        new OrderId(id),
+                        order -> order.customerId().equals(caller.id()),
+                        it -> it.fulfilment().choose(wanted));
+        return OrderView.of(done(id, outcome));
+    }
+
+    /// Changes address and note of an order until it is packed.
+    @Operation(summary = "Change the address of an order")
+    @PutMapping("/api/orders/{id}/address")
+    OrderView changeAddress(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody AddressChange body) {
+        var wanted = body.address().delivery(body.note(), law.country(), "");
+        Predicate<Order> isOwn = order -> order.customerId().equals(caller.id());
+        var outcome =
+                batches.change(
+                        new OrderId(id),
+                        isOwn.or(_ -> caller.has(Role.CELLAR) || caller.has(Role.SUPPORT)),
+                        it -> it.fulfilment().changeAddress(wanted, !isOwn.test(it.order())));
+        var order = done(id, outcome);
+        log.atInfo()
+                .addKeyValue("orderId", id)
+                .addKeyValue("callerId", caller.id())
+                .log("delivery address set");
+        return OrderView.of(order, caller);
+    }
+
+    /// The answer has the address for the label: it does not change any more.
+    @Operation(summary = "Mark an order as packed")
+    @PostMapping("/api/orders/{id}/packing")
+    OrderView pack(@PathVariable UUID id) {
+        return byStaff(id, FulfilmentRules::pack);
+    }
+
+    @Operation(summary = "Mark an order as not packed")
+    @DeleteMapping("/api/orders/{id}/packing")
+    OrderView unpack(@PathVariable UUID id) {
+        return byStaff(id, FulfilmentRules::unpack);
+    }
+
+    /// The names of the carriers in the shop's country whose parcels get a link.
+    @Operation(summary = "List the carriers whose parcels can be tracked")
+    @GetMapping("/api/carriers")
+    List<String> carriers() {
+        return carriers.namesIn(law.country());
+    }
+
+    /// The orders that wait under the code that a customer shows.
+    @Operation(summary = "Find the orders that wait under a pick-up code")
+    @GetMapping("/api/pickups")
+    List<OrderView> under(Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
+        return finding
+                .handle(digitsOf(code), caller.id())
+                .orElseThrow(() ->
+                        new RetryLater(
+                                CommonProblem.TOO_MANY_REQUESTS, FindReadyOrdersHandler.PERIOD))
+                .stream()
+                .map(OrderView::forStaff)
+                .toList();
+    }
+
+    @Operation(summary = "Mark an order as ready for pick-up")
+    @PostMapping("/api/orders/{id}/readiness")
+    OrderView ready(
+            @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
+        var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
+        // Guessing is limited by Pickup.
+        var code = "%06d".formatted(random.nextInt(1_000_000));
+        return byStaff(id, it -> it.ready(store, code));
+    }
+
+    @Operation(summary = "Hand an order over in a store")
+    @PostMapping("/api/orders/{id}/collection")
+    OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
+        return byStaff(id, it -> it.collect(digitsOf(body.code()), caller.id(), caller.name()));
+    }
+
+    /// Of a code as people write it down: `123 456`.
+    private static String digitsOf(String code) {
+        return code.replaceAll("[\\s-]", "");
+    }
+
+    /// Repeated with other details, it corrects them, or adds parcels.
+    @Operation(summary = "Record or correct the shipment of an order")
+    @PostMapping("/api/orders/{id}/shipment")
+    OrderView ship(@PathVariable UUID id, @Valid @RequestBody NewShipment body) {
+        var shipment = carriers.shipment(body.carrier().strip(), body.numbers());
+        return byStaff(id, it -> it.ship(shipment));
+    }
+
+    @Operation(summary = "Withdraw a shipment that did not leave")
+    @DeleteMapping("/api/orders/{id}/shipment")
+    OrderView withdraw(@PathVariable UUID id) {
+        return byStaff(id, FulfilmentRules::withdrawShipment);
+    }
+
+    @Operation(summary = "Record that an order has arrived")
+    @PostMapping("/api/orders/{id}/delivery")
+    OrderView deliver(@PathVariable UUID id) {
+        return byStaff(id, FulfilmentRules::deliver);
+    }
+
+    private OrderView byStaff(UUID id, Function<FulfilmentRules, Outcome> rule) {
+        var outcome = batches.change(new OrderId(id), it -> rule.apply(it.fulfilment()));
+        if (outcome.orElse(null) instanceof Outcome.WrongCode) {
+            log.atWarn().addKeyValue("orderId", id).log("wrong pick-up code");
+        }
+        return OrderView.forStaff(done(id, outcome));
+    }
+
+    private static Order done(UUID id, Optional<Outcome> outcome) {
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
+            case Outcome.Done(var order) -> order;
+            case Outcome.WrongStatus(var order) -> throw OrderProblem.wrongStatus(order);
+            case Outcome.OnHold(var hold) ->
+                    throw new ProblemException(
+                            OrderProblem.ORDER_ON_HOLD,
+                            switch (hold) {
+                                case TEST_PAYMENT -> "It was paid with a test payment. Cancel it";
+                                case DISPUTE ->
+                                        "Its payment is disputed. Wait for the bank's decision";
+                                case CHARGEBACK -> "The bank has taken the money back. Cancel it";
+                                case REVIEW ->
+                                        "It resembles another order of its release. Clear or cancel it first";
+                            },
+                            Map.of("hold", hold));
+            case Outcome.TooCheap _ ->
+                    throw new ProblemException(
+                            OrderProblem.FULFILMENT_NOT_POSSIBLE,
+                            "Without delivery, too little is left to pay. Cancel the order, and place it again");
+            case Outcome.NotForPickup(var order) ->
+                    throw new ProblemException(
+                            OrderProblem.FULFILMENT_NOT_POSSIBLE,
+                            order.fulfilment() == null
+                                    ? "Orders cannot be collected here: ship it"
+                                    : "The customer wants this order delivered");
+            case Outcome.NotForDelivery(var order) ->
+                    throw new ProblemException(
+                            OrderProblem.FULFILMENT_NOT_POSSIBLE,
+                            order.fulfilment() == null
+                                    ? "This shop sends nothing: the customer collects the order"
+                                    : "The customer collects this order in a store");
+            case Outcome.NoAddress _ ->
+                    throw new ProblemException(
+                            OrderProblem.FULFILMENT_MISSING,
+                            "Its customer has not chosen delivery");
+            case Outcome.AddressNotChecked _ ->
+                    throw new ProblemException(
+                            OrderProblem.ADDRESS_CHANGED,
+                            "Compare the label with the address, and mark the order as packed first");
+            case Outcome.Packed _ ->
+                    throw new ProblemException(
+                            OrderProblem.ORDER_PACKED,
+                            "Its address can be changed only after staff have unpacked it");
+            case Outcome.Refunded _ ->
+                    throw new ProblemException(
+                            OrderProblem.FULFILMENT_NOT_POSSIBLE,
+                            "The order was refunded: its shipment does not change any more");
+            case Outcome.UnknownStore _ -> throw NewFulfilment.unknownStore("storeId");
+            case Outcome.WrongCode _ ->
+                    throw new ProblemException(
+                            OrderProblem.WRONG_CODE,
+                            "Compare it with the code on the customer's order page or in the mail");
+            case Outcome.TooManyWrongCodes(var remaining) ->
+                    throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, remaining);
+        };
+    }
+
+    /// @param deliveryCost in minor units
+    /// @param deliveryFreeFrom price of the wines, in minor units, from which delivery is free
+    record Offered(
+            boolean pickup, boolean delivery, long deliveryCost, @Nullable Long deliveryFreeFrom) {}
+
+    record Place(@Nullable UUID storeId) {}
+
+    record HandOver(
+            @NotBlank @Size(max = 20) String code,
+            @AssertTrue(message = HandOver.CHECK_FIRST) boolean identityChecked) {
+
+        static final String CHECK_FIRST =
+                "must be true: compare the customer with an identity document first";
+    }
+
+    /// @param note to the courier; if absent, the order has none
+    record AddressChange(
+            @NotNull @Valid NewFulfilment.Address address,
+            @Nullable @Size(max = NewFulfilment.NOTE_MAX) String note) {}
+
+    /// @param moreTrackingNumbers of the parcels after the first
+    record NewShipment(
+            @NotBlank @Size(max = NewShipment.TEXT_MAX) String carrier,
+            @NotBlank @Size(max = NewShipment.TEXT_MAX) String trackingNumber,
+            @Nullable @Size(max = NewShipment.PARCELS_MAX - 1)
+                    List<@NotBlank @Size(max = NewShipment.TEXT_MAX) String> moreTrackingNumbers) {
+
+        static final int TEXT_MAX = 100;
+        static final int PARCELS_MAX = 50;
+
+        /// A label that was scanned twice counts once.
+        List<String> numbers() {
+            return Stream.concat(
+                            Stream.of(trackingNumber),
+                            Stream.ofNullable(moreTrackingNumbers).flatMap(List::stream))
+                    .map(String::strip)
+                    .distinct()
+                    .toList();
+        }
+    }
+}

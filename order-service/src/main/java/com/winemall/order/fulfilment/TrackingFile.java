@@ -1,0 +1,109 @@
+package com.winemall.order.fulfilment;
+
+import com.winemall.spreadsheets.Sheets;
+import com.winemall.starter.web.ProblemException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/// Finds order, tracking number and carrier in a carrier's file or in our packing list, by the
+/// names of their columns. Each row is a parcel.
+final class TrackingFile {
+
+    static final int ROWS_MAX = 2_000;
+
+    /// Carriers have order numbers of their own, so the customer's comes first.
+    private static final List<String> ORDER =
+            List.of(
+                    "고객주문번호",
+                    "쇼핑몰주문번호",
+                    "주문번호",
+                    "ordernumber",
+                    "orderno",
+                    "orderid",
+                    "order",
+                    "reference",
+                    "id");
+
+    private static final List<String> TRACKING =
+            List.of("운송장번호", "송장번호", "등기번호", "운송장", "trackingnumber", "trackingno", "tracking");
+
+    private static final List<String> CARRIER = List.of("택배사", "택배사명", "carrier");
+
+    /// Not `6.81235E+11`, which is what Excel leaves of a long number.
+    private static final Pattern NUMBER = Pattern.compile("[\\p{Alnum} -]{1,100}");
+
+    private TrackingFile() {}
+
+    /// @param carrier of rows that name none; may be empty
+    /// @throws ProblemException `INVALID_REQUEST` if the columns are missing, or there are too many
+    ///   rows
+    static List<Row> read(byte[] file, String carrier) {
+        var rows = Sheets.read(file);
+        // A title may stand above it.
+        var header =
+                rows.stream()
+                        .filter(row ->
+                                !columns(row, ORDER).isEmpty() && !columns(row, TRACKING).isEmpty())
+                        .findFirst()
+                        .orElseThrow(() ->
+                                ProblemException.invalid(
+                                        "body",
+                                        "must have the columns order (주문번호) and tracking number (운송장번호)"));
+        var orders = columns(header, ORDER);
+        var numbers = columns(header, TRACKING);
+        var carriers = columns(header, CARRIER);
+        var parcels =
+                rows.stream()
+                        .filter(row -> row.number() > header.number())
+                        .map(row ->
+                                new Row(
+                                        row.number(),
+                                        first(row, orders, ""),
+                                        joined(first(row, numbers, "")),
+                                        first(row, carriers, carrier)))
+                        // Such as a row of sums.
+                        .filter(row -> !row.order().isEmpty() || !row.trackingNumber().isEmpty())
+                        .toList();
+        if (parcels.size() > ROWS_MAX) {
+            throw ProblemException.invalid("body", "must have at most " + ROWS_MAX + " rows");
+        }
+        return parcels;
+    }
+
+    private static List<Integer> columns(Sheets.Row header, List<String> names) {
+        var titles =
+                header.cells().stream()
+                        .map(it -> it.replaceAll("[^\\p{L}]", "").toLowerCase(Locale.ROOT))
+                        .toList();
+        return names.stream().map(titles::indexOf).filter(column -> column >= 0).toList();
+    }
+
+    private static String first(Sheets.Row row, List<Integer> columns, String otherwise) {
+        return columns.stream()
+                .map(row::cell)
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElse(otherwise);
+    }
+
+    /// Files print `6812-3456-7890` for what a scanner reads as digits.
+    private static String joined(String number) {
+        return number.matches("[\\d -]+") ? number.replaceAll("[ -]", "") : number;
+    }
+
+    /// @param number as a spreadsheet shows it
+    /// @param order its id or its number, as the file has it
+    record Row(int number, String order, String trackingNumber, String carrier) {
+
+        /// The id, or its last eight characters.
+        String orderKey() {
+            var key = order.replaceAll("[\\s\\p{Cntrl}]", "").toLowerCase(Locale.ROOT);
+            return key.matches("\\w{4}-\\w{4}") ? key.replace("-", "") : key;
+        }
+
+        boolean hasDamagedNumber() {
+            return !NUMBER.matcher(trackingNumber).matches();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package com.winemall.order.fulfilment.address;
+
+import com.winemall.order.orders.PostalCodes;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.fulfilment.address.AddressSearch.Answer;
+import com.winemall.order.fulfilment.address.EarlierAddresses.EarlierAddress;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class AddressController {
+
+    private static final Problem SEARCH_TOO_VAGUE =
+            new Problem("ADDRESS_SEARCH_TOO_VAGUE", 422, "These words cannot be searched for");
+    private static final Problem SEARCH_UNAVAILABLE =
+            new Problem("ADDRESS_SEARCH_UNAVAILABLE", 503, "The address search is unavailable");
+
+    private final EarlierAddresses earlier;
+    private final Optional<AddressSearch> search;
+
+    AddressController(EarlierAddresses earlier, Optional<AddressSearch> search) {
+        this.earlier = earlier;
+        this.search = search;
+    }
+
+    @Operation(summary = "List the addresses of the customer's earlier orders")
+    @GetMapping("/api/addresses")
+    List<EarlierAddress> earlier(Caller caller) {
+        return earlier.of(caller.id());
+    }
+
+    /// The address is not offered again, until a new order has it.
+    @Operation(summary = "Stop listing an earlier address")
+    @DeleteMapping("/api/addresses/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void forget(Caller caller, @PathVariable UUID id) {
+        if (!earlier.forget(caller.id(), new OrderId(id))) {
+            throw new ProblemException(CommonProblem.NOT_FOUND, "There is no address " + id);
+        }
+    }
+
+    @Operation(summary = "Get the countries that the shop sends to")
+    @GetMapping("/api/addresses/rules")
+    AddressRules rules() {
+        return new AddressRules(
+                List.of(Locale.getISOCountries()),
+                PostalCodes.NONE,
+                search.map(AddressSearch::country).orElse(null));
+    }
+
+    /// A POST keeps the address out of the logs of proxies.
+    @Operation(summary = "Search for a postal address")
+    @PostMapping("/api/addresses/searches")
+    FoundAddresses find(@Valid @RequestBody AddressQuery body) {
+        var directory =
+                search.orElseThrow(() ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND, "This shop has no address search"));
+        return switch (directory.find(body.q())) {
+            case Answer.Found(var addresses, var total) -> new FoundAddresses(addresses, total);
+            case Answer.TooVague _ ->
+                    throw new ProblemException(
+                            SEARCH_TOO_VAGUE,
+                            "Search for a road with its number, or for a building's name");
+            case Answer.NoAnswer _ ->
+                    throw new ProblemException(SEARCH_UNAVAILABLE, "Enter the address by hand");
+        };
+    }
+
+    /// @param countries all, by their two letters (ISO 3166-1)
+    /// @param searchIn the country whose addresses can be searched for
+    record AddressRules(
+            List<String> countries, List<String> withoutPostalCode, @Nullable String searchIn) {}
+
+    record AddressQuery(@NotBlank @Size(max = 80) String q) {}
+
+    /// @param total of all matches, which may be more
+    record FoundAddresses(List<AddressSearch.Match> addresses, int total) {}
+}

@@ -1,0 +1,33 @@
+package com.winemall.order.fulfilment.address;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A country's directory of addresses and their post codes.
+interface AddressSearch {
+
+    /// Two letters (ISO 3166-1).
+    String country();
+
+    Answer find(String words);
+
+    sealed interface Answer {
+
+        /// @param addresses the best matches; empty if there are none
+        /// @param total of all matches
+        record Found(List<Match> addresses, int total) implements Answer {}
+
+        /// The directory does not search for such words: a whole province, or only digits.
+        record TooVague() implements Answer {}
+
+        record NoAnswer() implements Answer {}
+    }
+
+    /// @param line1 as carriers of the country read it
+    /// @param latin the same in Latin letters
+    /// @param landLot the address by its land lot, which helps to recognise it
+    @Schema(name = "FoundAddress")
+    record Match(
+            String postalCode, String line1, @Nullable String latin, @Nullable String landLot) {}
+}

@@ -1,0 +1,8 @@
+/// The way of a paid order to its customer and back: addresses, packing, carriers, pick-up and
+/// withdrawals.
+@ApplicationModule(allowedDependencies = {"orders :: *", "orders"})
+@NullMarked
+package com.winemall.order.fulfilment;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,5 +1,0 @@
-/// What becomes of the orders of customers who delete their accounts.
-@NullMarked
-package com.winemall.order.leaving;
-
-import org.jspecify.annotations.NullMarked;

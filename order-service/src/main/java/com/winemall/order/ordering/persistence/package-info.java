@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.order.ordering.persistence;
-
-import org.jspecify.annotations.NullMarked;

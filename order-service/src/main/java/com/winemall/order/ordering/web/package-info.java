@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.order.ordering.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Cancelled;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.OrderTimes;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Cancels an order that was not shipped, or asks the saga to while it is still deciding. Money
+/// that was paid is refunded.
+@Component
+public class CancelOrderHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(CancelOrderHandler.class);
+
+    private final OrderBatches batches;
+    private final OrderWatchers watchers;
+    private final OrderTimes times;
+
+    CancelOrderHandler(OrderBatches batches, OrderWatchers watchers, OrderTimes times) {
+        this.batches = batches;
+        this.watchers = watchers;
+        this.times = times;
+    }
+
+    /// Waits for a payment under way to end first.
+    ///
+    /// @param isAllowed whether the caller may cancel this order
+    /// @param wanted what the caller asks for by cancelling it
+    /// @return empty if there is no such order, or the caller may not
+    public Optional<Cancelled> handle(
+            OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> wanted) {
+        Function<LockedOrder, Cancelled> cancel = it -> it.cancel(wanted.apply(it.order()));
+        var outcome = batches.change(id, isAllowed, cancel);
+        if (outcome.orElse(null) instanceof Cancelled.NotPossible(var order, _)
+                && order.status() == OrderStatus.PAYING) {
+            awaitPayment(order);
+            outcome = batches.change(id, isAllowed, cancel);
+        }
+        if (outcome.orElse(null) instanceof Cancelled.Done) {
+            log.atInfo().addKeyValue("orderId", id).log("order cancellation requested");
+        }
+        return outcome;
+    }
+
+    /// Waits some seconds until the order has another status.
+    public void awaitPayment(Order order) {
+        watchers.await(order, it -> it.status() != order.status(), times.paymentTimeout());
+    }
+}

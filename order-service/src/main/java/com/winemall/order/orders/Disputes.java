@@ -1,0 +1,25 @@
+package com.winemall.order.orders;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import com.winemall.order.orders.core.OrderDispute;
+import com.winemall.contracts.OrderId;
+import java.util.Set;
+import java.util.UUID;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+/// Stored disputes, as far as they are read without the lock of their orders.
+public interface Disputes extends OrderTable<OrderDispute> {
+
+    /// Returns the orders that have an open dispute.
+    Set<OrderId> undecided();
+
+    /// Lists disputes, the one with the next deadline first.
+    ///
+    /// @param order null for the open disputes of all orders
+    List<OfOrder> list(@Nullable UUID order, long offset, int size);
+
+    long count(@Nullable UUID order);
+
+    record OfOrder(OrderId orderId, @JsonUnwrapped Dispute dispute) {}
+}

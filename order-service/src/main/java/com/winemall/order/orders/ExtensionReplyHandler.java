@@ -1,0 +1,38 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.reply.ExtensionReply;
+import com.winemall.order.orders.core.OrderBatch;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Applies product-service's replies to requests for more time.
+@Component
+public class ExtensionReplyHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(ExtensionReplyHandler.class);
+
+    private final OrderBatches batches;
+
+    ExtensionReplyHandler(OrderBatches batches) {
+        this.batches = batches;
+    }
+
+    public void handle(List<ExtensionReply> replies) {
+        var ids = replies.stream().map(ExtensionReply::orderId).collect(Collectors.toSet());
+        batches.changeAll(ids, batch -> replies.forEach(reply -> apply(batch, reply)));
+    }
+
+    private static void apply(OrderBatch batch, ExtensionReply reply) {
+        boolean isApplied = batch.get(reply.orderId()).extension().answered(reply);
+        log.atInfo()
+                .addKeyValue("orderId", reply.orderId())
+                .addKeyValue("reply", reply)
+                .log(
+                        isApplied
+                                ? "payment extension answered"
+                                : "stale reply about a payment extension ignored");
+    }
+}

@@ -1,0 +1,208 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topics;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderDispute;
+import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.core.PaymentExtension;
+import com.winemall.order.orders.core.Reduction;
+import com.winemall.order.orders.core.Refund;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.messaging.Outgoing;
+import com.winemall.starter.outbox.Outbox;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.function.SingletonSupplier;
+
+/// The one way to change orders: locks them, lets the rules of an [OrderBatch] decide, and stores
+/// and announces the result. Joins the transaction under way, if there is one.
+@Component
+@Transactional
+public class OrderBatches {
+
+    private static final Logger log = LoggerFactory.getLogger(OrderBatches.class);
+
+    private final Orders orders;
+    private final OrderTable<PaymentExtension> extensions;
+    private final OrderTable<Reduction> reductions;
+    private final OrderTable<Refund> refunds;
+    private final OrderTable<OrderDispute> disputes;
+    private final Outbox outbox;
+    private final OrderChanges changes;
+    private final Supplier<List<OrderBatchListener>> listeners;
+    private final OrderSettings settings;
+    private final FreshIds ids;
+    private final Clock clock;
+
+    OrderBatches(
+            Orders orders,
+            OrderTable<PaymentExtension> extensions,
+            OrderTable<Reduction> reductions,
+            OrderTable<Refund> refunds,
+            OrderTable<OrderDispute> disputes,
+            Outbox outbox,
+            OrderChanges changes,
+            ObjectProvider<OrderBatchListener> listeners,
+            OrderSettings settings,
+            FreshIds ids,
+            Clock clock) {
+        this.orders = orders;
+        this.extensions = extensions;
+        this.reductions = reductions;
+        this.refunds = refunds;
+        this.disputes = disputes;
+        this.outbox = outbox;
+        this.changes = changes;
+        // Looked up late, because listeners change orders, too.
+        this.listeners = SingletonSupplier.of(() -> listeners.stream().toList());
+        this.settings = settings;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    public void place(Collection<Order> placed) {
+        changeAll(Set.of(), batch -> placed.forEach(batch::place));
+    }
+
+    /// @return empty if there is no such order
+    public <R> Optional<R> change(OrderId id, Function<LockedOrder, R> rule) {
+        return change(id, _ -> true, rule);
+    }
+
+    /// @param isAllowed whether the caller may change this order
+    /// @return empty if there is no such order, or the caller may not
+    public <R> Optional<R> change(
+            OrderId id, Predicate<Order> isAllowed, Function<LockedOrder, R> rule) {
+        return decide(
+                orders.lock(Set.of(id)),
+                batch -> batch.find(id).filter(it -> isAllowed.test(it.order())).map(rule));
+    }
+
+    /// Unknown ids are left out of the batch.
+    public <R> R changeAndGet(Set<OrderId> ids, Function<OrderBatch, R> rules) {
+        return decide(orders.lock(ids), rules);
+    }
+
+    public void changeAll(Set<OrderId> ids, Consumer<OrderBatch> rules) {
+        changeAndGet(
+                ids,
+                batch -> {
+                    rules.accept(batch);
+                    return batch;
+                });
+    }
+
+    /// Skips orders that another transaction has locked.
+    ///
+    /// @return the orders that were due
+    public List<Order> handleDue(int max) {
+        var due = orders.lockDue(clock.instant(), max);
+        return decide(
+                due,
+                batch -> {
+                    batch.all().forEach(LockedOrder::handleDue);
+                    return due;
+                });
+    }
+
+    private <R> R decide(List<Order> locked, Function<OrderBatch, R> rules) {
+        var batch = batchOf(locked);
+        var result = rules.apply(batch);
+        store(batch);
+        return result;
+    }
+
+    private OrderBatch batchOf(List<Order> locked) {
+        var sources =
+                new OrderBatch.Sources(
+                        orders::lockPayments, extensions, reductions, refunds, disputes);
+        return new OrderBatch(clock.instant(), settings, ids::next, locked, sources);
+    }
+
+    private void store(OrderBatch batch) {
+        orders.insert(batch.placedOrders());
+        orders.update(batch.changedOrders(), batch.changedPayments());
+        extensions.store(batch.changedExtensions());
+        reductions.store(batch.changedReductions());
+        refunds.store(batch.changedRefunds());
+        disputes.store(batch.changedDisputes());
+        outbox.add(messages(batch));
+        // Before the listeners' slower work: requests on this instance wait for it.
+        changes.announce(batch.visiblyChangedOrders());
+        listeners.get().forEach(listener -> listener.stored(batch));
+        log(batch);
+    }
+
+    /// A repeated message has the same id.
+    private static List<Outgoing> messages(OrderBatch batch) {
+        List<Outgoing> messages = new ArrayList<>();
+        for (var event : batch.events()) {
+            var id =
+                    event.orderId()
+                            + "/"
+                            + event.getClass().getSimpleName()
+                            + "/"
+                            + event.version();
+            messages.add(
+                    Outgoing.to(Topics.ORDER_EVENTS, id, event)
+                            .withTraceparent(traceOf(batch, event.orderId())));
+        }
+        for (var command : batch.commands()) {
+            messages.add(
+                    Outgoing.to(Topics.PRODUCT_COMMANDS, command.commandId().value(), command)
+                            .withTraceparent(traceOf(batch, command.orderId())));
+        }
+        return messages;
+    }
+
+    private static @Nullable String traceOf(OrderBatch batch, OrderId id) {
+        return batch.get(id).order().checkout().traceparent();
+    }
+
+    private static void log(OrderBatch batch) {
+        for (var order : batch.placedOrders()) {
+            log.atInfo().addKeyValue("orderId", order.id()).log("order placed");
+        }
+        for (var order : batch.changedOrders()) {
+            if (order.status() != order.statusBefore()) {
+                log.atInfo()
+                        .addKeyValue("orderId", order.id())
+                        .addKeyValue("from", order.statusBefore())
+                        .addKeyValue("to", order.status())
+                        .addKeyValue("reason", order.reason())
+                        .log("order status changed");
+            }
+        }
+        for (var reduction : batch.changedReductions()) {
+            log.atInfo()
+                    .addKeyValue("orderId", reduction.orderId())
+                    .addKeyValue("reductionId", reduction.id())
+                    .addKeyValue("amount", reduction.amount())
+                    .addKeyValue("stockSettled", reduction.isStockSettled())
+                    .log("order reduced");
+        }
+        for (var dispute : batch.changedDisputes()) {
+            log.atWarn()
+                    .addKeyValue("orderId", dispute.orderId())
+                    .addKeyValue("status", dispute.dispute().status())
+                    .log("dispute changed");
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+
+/// Learns of every change of an order by any instance. Changes may arrive twice and out of order;
+/// the version tells which is newer. Calls come one after the other.
+public interface OrderChangeListener {
+
+    /// This instance has changed and committed the order.
+    void changed(Order order);
+
+    /// Another instance has changed the order; its new state is in the database.
+    void changedElsewhere(OrderId id, CustomerId customer, long version);
+
+    /// Changes may have been missed.
+    void resync();
+}

@@ -1,0 +1,50 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.spreadsheets.Days;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The orders of all customers, in the order in which they were stored. A reader that goes on after
+/// the last order it got sees each order once, while new ones are placed.
+public interface OrderList {
+
+    /// @param after the list starts behind this order; null for its start
+    List<Order> page(Search search, @Nullable OrderId after, long offset, int size);
+
+    long count(Search search);
+
+    /// The orders that wait in a store under this code: mostly one, but codes may be alike.
+    List<Order> readyUnder(String pickupCode);
+
+    /// The orders that each name means. Names of no order are left out.
+    ///
+    /// @param names ids, or their last eight characters, in lower case
+    Map<String, List<OrderId>> named(Set<String> names);
+
+    /// @param status null for all
+    /// @param text the id of an order or its last eight characters, the id of a customer, a product
+    ///   or an event, a coupon code, a tracking number, or a part of a wine's name; null for all
+    /// @param placed the days on which the orders were placed
+    /// @param refunded see [Order#isRefunded]; null for all
+    record Search(
+            @Nullable OrderStatus status,
+            @Nullable String text,
+            Days placed,
+            @Nullable Boolean refunded) {
+
+        public Search {
+            text =
+                    text == null || text.isBlank()
+                            ? null
+                            : Normalizer.normalize(text.strip(), Normalizer.Form.NFC)
+                                    .toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package com.winemall.order.orders;
+
+import com.winemall.starter.timer.DueRows;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Has [LockedOrder#handleDue] called for each order that is due.
+@Component
+class OrderTimer implements DueRows {
+
+    private static final Logger log = LoggerFactory.getLogger(OrderTimer.class);
+
+    private final OrderBatches batches;
+
+    OrderTimer(OrderBatches batches) {
+        this.batches = batches;
+    }
+
+    @Override
+    public String timerName() {
+        return "orders";
+    }
+
+    @Override
+    public int handleDue(int max) {
+        var due = batches.handleDue(max);
+        for (var order : due) {
+            if (order.status() == order.statusBefore()) {
+                log.atWarn()
+                        .addKeyValue("orderId", order.id())
+                        .addKeyValue("status", order.status())
+                        .log("no answer from the saga; repeating the order's last event");
+            }
+        }
+        return due.size();
+    }
+}

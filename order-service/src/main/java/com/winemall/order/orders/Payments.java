@@ -1,0 +1,40 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Payment;
+import com.winemall.order.orders.core.PaymentStatus;
+import com.winemall.order.orders.core.PaymentSteps;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Stored payments, as far as they are read and leased without their orders.
+public interface Payments extends PaymentSteps.Attempts {
+
+    /// Leases payments that are due, skipping those that another transaction has locked.
+    List<Payment> lease(Instant now, Instant until, int max);
+
+    Map<OrderId, Payment> of(Set<OrderId> orders);
+
+    @Override
+    default Optional<Payment> find(OrderId order) {
+        return Optional.ofNullable(of(Set.of(order)).get(order));
+    }
+
+    /// Payments with an amount that changed last in this time.
+    ///
+    /// @param until exclusive
+    Map<OrderId, Payment> changed(Instant from, Instant until);
+
+    /// Asks the provider now, instead of after the delay that follows a failure.
+    void askNow(OrderId order, Instant now);
+
+    /// Payments that the provider has to be called for, counted by status.
+    List<UnderWay> underWay();
+
+    /// @param unanswered those whose last call had no answer
+    /// @param oldest when the first of them last changed
+    record UnderWay(PaymentStatus status, long payments, long unanswered, Instant oldest) {}
+}

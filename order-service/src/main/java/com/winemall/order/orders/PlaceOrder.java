@@ -1,0 +1,41 @@
+package com.winemall.order.orders;
+
+import com.winemall.order.shop.Holiday;
+import com.winemall.order.orders.core.Order;
+import com.winemall.starter.idempotency.StoredAnswer;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// @param answer to store for a repeated request, if the request has an idempotency key
+public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
+
+    public sealed interface Outcome {
+
+        /// The order is committed.
+        record Placed(Order order) implements Outcome {}
+
+        /// The request was answered before.
+        record Repeated(StoredAnswer answer) implements Outcome {}
+
+        /// Nothing was placed.
+        sealed interface Refusal extends Outcome {}
+
+        /// The customer may not reserve so many units of this product.
+        ///
+        /// @param reserved units that the customer's other reservations want
+        record TooManyReserved(int reserved, int max) implements Refusal {}
+
+        /// The customer has to pay or cancel other orders first.
+        ///
+        /// @param bottles in unpaid orders
+        record TooManyUnpaid(int bottles, int limit) implements Refusal {}
+
+        /// Too many orders of the customer have ended unpaid.
+        record Paused(Instant until) implements Refusal {}
+
+        record Closed(Holiday closure) implements Refusal {}
+
+        /// The first request with this key is under way.
+        record InProgress() implements Refusal {}
+    }
+}

@@ -1,0 +1,175 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.shop.Holiday;
+import com.winemall.order.shop.Holidays;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.PlaceOrder.Outcome;
+import com.winemall.starter.commit.CommitOwner;
+import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.idempotency.IdempotencyKey;
+import com.winemall.starter.idempotency.StoredAnswer;
+import com.winemall.starter.idempotency.StoredAnswers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Places orders. Concurrent requests share a commit, and each is answered after it.
+@Component
+public class PlaceOrderHandler implements CommitOwner {
+
+    private static final int BATCH_MAX = 200;
+
+    /// Long enough for polls of this size, so that all services handle orders in batches.
+    private static final Duration LINGER = Duration.ofMillis(20);
+
+    private static final int QUEUE_MAX = 5_000;
+
+    private final OrderBatches batches;
+    private final StoredAnswers answers;
+
+    private final OrderLimits limits;
+    private final GroupCommit<PlaceOrder, Outcome> commits;
+    private final Set<IdempotencyKey> underWay = ConcurrentHashMap.newKeySet();
+    private final Holidays closures;
+
+    PlaceOrderHandler(
+            OrderBatches batches,
+            StoredAnswers answers,
+            OrderLimits limits,
+            TransactionOperations transaction,
+            Holidays closures) {
+        this.closures = closures;
+        this.batches = batches;
+        this.answers = answers;
+
+        this.limits = limits;
+        this.commits =
+                new GroupCommit<>(
+                        "place-orders", transaction, this::placeAll, BATCH_MAX, LINGER, QUEUE_MAX);
+    }
+
+    /// @throws GroupCommit.Overloaded if too many orders are waiting to be placed
+    public Outcome handle(PlaceOrder command) {
+        var answer = command.answer();
+        var closure = closures.inForce().orElse(null);
+        if (closure != null) {
+            return whileClosed(answer, closure);
+        }
+        if (answer == null) {
+            return commits.commit(command);
+        }
+        if (!underWay.add(answer.key())) {
+            return new Outcome.InProgress();
+        }
+        try {
+            return commits.commit(command);
+        } finally {
+            underWay.remove(answer.key());
+        }
+    }
+
+    /// An order that was placed before the shop closed still gets its answer.
+    private Outcome whileClosed(@Nullable StoredAnswer answer, Holiday closure) {
+        return Optional.ofNullable(answer)
+                .flatMap(it -> answers.find(it.key()))
+                .<Outcome>map(Outcome.Repeated::new)
+                .orElse(new Outcome.Closed(closure));
+    }
+
+    private List<Outcome> placeAll(List<PlaceOrder> commands) {
+        var newKeys =
+                answers.addNew(
+                        commands.stream()
+                                .map(PlaceOrder::answer)
+                                .filter(Objects::nonNull)
+                                .toList());
+        var refused =
+                limits.refuse(
+                        commands.stream()
+                                .filter(command -> isFresh(command, newKeys))
+                                .map(PlaceOrder::order)
+                                .toList());
+        List<Outcome> outcomes = new ArrayList<>(commands.size());
+        List<Order> placed = new ArrayList<>(commands.size());
+        List<IdempotencyKey> unused = new ArrayList<>();
+        for (var command : commands) {
+            var answer = command.answer();
+            var refusal = refused.get(command.order().id());
+            if (refusal != null) {
+                outcomes.add(refusal);
+                if (answer != null) {
+                    unused.add(answer.key());
+                }
+            } else if (isFresh(command, newKeys)) {
+                placed.add(command.order());
+                outcomes.add(new Outcome.Placed(command.order()));
+            } else {
+                outcomes.add(new Outcome.Repeated(earlier(Objects.requireNonNull(answer))));
+            }
+        }
+        answers.remove(unused);
+        placeAdmitted(placed);
+        return outcomes;
+    }
+
+    private static boolean isFresh(PlaceOrder command, Set<IdempotencyKey> newKeys) {
+        var answer = command.answer();
+        return answer == null || newKeys.contains(answer.key());
+    }
+
+    /// Places an order that staff grant, in the transaction under way. The customer's limit of
+    /// unpaid orders applies.
+    public Outcome placeGranted(Order order) {
+        var refusal = limits.refuse(List.of(order)).get(order.id());
+        if (refusal != null) {
+            return refusal;
+        }
+        placeAdmitted(List.of(order));
+        return new Outcome.Placed(order);
+    }
+
+    /// The most units that this order could have within its customer's limit of unpaid orders, for
+    /// each of the orders. Until the transaction ends, other orders of these customers wait.
+    public Map<OrderId, Integer> unitsAllowed(Collection<Order> orders) {
+        var refused = limits.refuse(orders);
+        return orders.stream()
+                .collect(
+                        Collectors.toMap(
+                                Order::id,
+                                order ->
+                                        switch (refused.get(order.id())) {
+                                            case null -> order.units();
+                                            case Outcome.TooManyUnpaid(var unpaid, var max) ->
+                                                    Math.max(0, max - unpaid);
+                                            default -> 0;
+                                        }));
+    }
+
+    /// Places orders without a check of limits, in the transaction under way. Sale events have
+    /// limits of their own.
+    public void placeAdmitted(Collection<Order> admitted) {
+        batches.place(admitted);
+    }
+
+    private StoredAnswer earlier(StoredAnswer answer) {
+        return answers.find(answer.key())
+                .orElseThrow(
+                        () -> new IllegalStateException("no stored answer for " + answer.key()));
+    }
+
+    @Override
+    public GroupCommit<?, ?> commits() {
+        return commits;
+    }
+}

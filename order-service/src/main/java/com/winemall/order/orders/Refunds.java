@@ -1,0 +1,34 @@
+package com.winemall.order.orders;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Refund;
+import com.winemall.order.orders.core.RefundState;
+import java.util.UUID;
+/// Stored refunds, as far as they are read and leased without the lock of their orders.
+public interface Refunds extends OrderTable<Refund> {
+
+    Optional<Refund> find(UUID id);
+
+    /// Makes the refunds of an order due that the provider may have news about.
+    void lookNow(OrderId order, Instant now);
+
+    /// Leases refunds that are due, skipping those that another transaction has locked.
+    List<Refund> lease(Instant now, Instant until, int max);
+
+    /// Lists the refunds that customers still wait for, the oldest first.
+    ///
+    /// @param state null for all states
+    List<Refund> open(@Nullable RefundState state, long offset, int size);
+
+    long countOpen(@Nullable RefundState state);
+
+    /// Counts the open refunds by their state.
+    List<Waiting> waiting();
+
+    /// @param oldest when the first of them got this state
+    record Waiting(RefundState state, long refunds, Instant oldest) {}
+}

@@ -1,0 +1,34 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// What customers have ordered and not paid.
+public interface UnpaidOrders {
+
+    /// Locks these customers until the end of the transaction, so that each of them places one
+    /// order at a time, on all instances.
+    void lock(Set<CustomerId> customers);
+
+    /// @param lapsedMax how many orders may end unpaid
+    /// @param since earlier ones do not count
+    /// @return customers without such orders are left out
+    Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since);
+
+    /// @return the units that queued and undecided reservations of these customers want
+    Map<Reserver, Integer> reservedBy(Set<CustomerId> customers);
+
+    /// @param bottles in orders that can still be paid, or that the saga is deciding about
+    /// @param lapsedAt when the first of the last `lapsedMax` unpaid orders ended; absent if there
+    ///   were fewer
+    record Unpaid(int bottles, @Nullable Instant lapsedAt) {
+
+        static final Unpaid NOTHING = new Unpaid(0, null);
+    }
+
+    record Reserver(CustomerId customerId, ProductId productId) {}
+}

@@ -1,0 +1,50 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import java.util.List;
+import java.util.Objects;
+
+/// What an order costs, in minor units.
+///
+/// @param lines names and prices are known once stock is reserved; until then the amounts are 0
+public record Bill(List<LineItem> lines, long subtotal, long discount, long deliveryCost) {
+
+    public Bill {
+        lines = List.copyOf(lines);
+    }
+
+    static Bill of(List<LineItem> lines, long deliveryCost) {
+        return new Bill(
+                lines,
+                lines.stream().mapToLong(LineItem::amount).sum(),
+                lines.stream().mapToLong(LineItem::discount).sum(),
+                deliveryCost);
+    }
+
+    /// With the prices and the discount that the saga has decided.
+    Bill priced(OrderCompleted completed) {
+        var priced = completed.lines().stream().map(this::priced).toList();
+        return new Bill(
+                DiscountShares.add(priced, completed.discount()),
+                completed.subtotal(),
+                completed.discount(),
+                completed.total() - completed.subtotal() + completed.discount());
+    }
+
+    private LineItem priced(PricedLine line) {
+        var shownPrice =
+                lines.stream()
+                        .filter(it -> it.productId().equals(line.productId()))
+                        .map(LineItem::shownPrice)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
+        return new LineItem(
+                line.productId(), line.name(), line.unitPrice(), line.quantity(), shownPrice, 0, 0);
+    }
+
+    public long total() {
+        return subtotal - discount + deliveryCost;
+    }
+}

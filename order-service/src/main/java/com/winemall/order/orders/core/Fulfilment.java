@@ -1,0 +1,52 @@
+package com.winemall.order.orders.core;
+
+import org.jspecify.annotations.Nullable;
+
+/// How the customer wants to get an order.
+///
+/// @param storeId of a PICKUP
+/// @param address of a DELIVERY, a copy for this order
+/// @param note to the courier
+public record Fulfilment(
+        Type type, @Nullable StoreId storeId, @Nullable Address address, @Nullable String note) {
+
+    public Fulfilment {
+        if ((type == Type.PICKUP) == (storeId == null)
+                || (type == Type.DELIVERY) == (address == null)) {
+            throw new IllegalArgumentException(type + " with " + storeId + " and " + address);
+        }
+    }
+
+    public static Fulfilment pickup(StoreId store) {
+        return new Fulfilment(Type.PICKUP, store, null, null);
+    }
+
+    public static Fulfilment delivery(Address address) {
+        return new Fulfilment(Type.DELIVERY, null, address, null);
+    }
+
+    /// Only a delivery has a note.
+    public Fulfilment withNote(@Nullable String text) {
+        return new Fulfilment(type, storeId, address, type == Type.DELIVERY ? text : null);
+    }
+
+    public enum Type {
+        PICKUP,
+        DELIVERY
+    }
+
+    /// @param postalCode empty where the country has none
+    /// @param country two letters (ISO 3166-1)
+    public record Address(
+            String recipient,
+            String phone,
+            String postalCode,
+            String line1,
+            @Nullable String line2,
+            String country) {
+
+        public String lines() {
+            return line2 == null ? line1 : line1 + ", " + line2;
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package com.winemall.order.orders.core;
+
+/// Why a paid order must not be sent or handed over.
+public enum FulfilmentHold {
+    /// It was paid while the shop was tried out.
+    TEST_PAYMENT,
+    /// The customer's bank disputes the payment. The hold ends if the shop keeps the money.
+    DISPUTE,
+    /// The customer's bank has taken the money back.
+    CHARGEBACK,
+    /// Another customer's order of the same release has the same mailbox, phone number, address or
+    /// card. Staff decide.
+    REVIEW
+}

@@ -1,0 +1,251 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderCollected;
+import com.winemall.contracts.order.OrderEvent.OrderDelivered;
+import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// How an order reaches its customer: in a store or by a carrier.
+public record FulfilmentRules(Order order, OrderBatch batch) {
+
+    /// Lets customers choose after they have ordered. Orders of sale events, and those that waited
+    /// in a queue, begin without a checkout. The amount never changes during a payment.
+    public Outcome choose(Fulfilment wanted) {
+        // There was nothing to pay, so no payment has asked for the address.
+        if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
+            order.choose(wanted, order.bill().deliveryCost(), batch.now);
+            return new Outcome.Done(order);
+        }
+        if (order.status() != OrderStatus.NOTPAYED) {
+            return new Outcome.WrongStatus(order);
+        }
+        var bill = order.bill();
+        long deliveryCost = settings().deliveryCostOf(wanted, bill.subtotal());
+        if (bill.subtotal() - bill.discount() + deliveryCost
+                < batch.settings.payments().chargeMin()) {
+            return new Outcome.TooCheap();
+        }
+        order.choose(wanted, deliveryCost, batch.now);
+        return new Outcome.Done(order);
+    }
+
+    /// Changes address and note until the order is packed. The amount stays. Staff can also give an
+    /// address to a paid order whose customer has not chosen.
+    public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
+        var status = order.status();
+        boolean isPaid = status == OrderStatus.PREPARING;
+        if (!isPaid && status != OrderStatus.NOTPAYED && status != OrderStatus.RESERVED) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
+            return new Outcome.NotForDelivery(order);
+        }
+        if (order.fulfilment() == null
+                && !(isPaid && (byStaff || settings().lacksAddress(order)))) {
+            return new Outcome.NoAddress();
+        }
+        if (wanted.equals(order.fulfilment())) {
+            return new Outcome.Done(order);
+        }
+        if (order.packedAt() != null) {
+            return new Outcome.Packed();
+        }
+        order.changeAddress(wanted, batch.now);
+        return isPaid ? done(OrderEvents.addressChanged(order, byStaff)) : new Outcome.Done(order);
+    }
+
+    /// Makes the address final, so that its label can be printed.
+    public Outcome pack() {
+        if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
+            return new Outcome.NotForDelivery(order);
+        }
+        if (order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.hold() != null) {
+            return new Outcome.OnHold(order.hold());
+        }
+        if (order.fulfilment() == null) {
+            return new Outcome.NoAddress();
+        }
+        if (order.packedAt() == null) {
+            order.setPacked(true, batch.now);
+        }
+        return new Outcome.Done(order);
+    }
+
+    public Outcome unpack() {
+        if (order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.packedAt() != null) {
+            order.setPacked(false, batch.now);
+        }
+        return new Outcome.Done(order);
+    }
+
+    /// @param at the store; null for the customer's choice, else the first store
+    /// @param code that the customer has to show
+    public Outcome ready(@Nullable StoreId at, String code) {
+        if (!canReachItsCustomerBy(Fulfilment.Type.PICKUP)) {
+            return new Outcome.NotForPickup(order);
+        }
+        if (order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.hold() != null) {
+            return new Outcome.OnHold(order.hold());
+        }
+        var wanted = order.fulfilment();
+        var store =
+                settings().store(at == null && wanted != null ? wanted.storeId() : at).orElse(null);
+        if (store == null) {
+            return new Outcome.UnknownStore();
+        }
+        order.makeReady(
+                new Pickup(store.id(), code, batch.now.plus(settings().collectWithin())),
+                batch.now);
+        return done(OrderEvents.ready(order, store));
+    }
+
+    /// @param staffId who has checked the customer's identity document
+    public Outcome collect(String code, CustomerId staffId, String staffName) {
+        var pickup = order.pickup();
+        if (order.status() != OrderStatus.READY || pickup == null) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.hold() != null) {
+            return new Outcome.OnHold(order.hold());
+        }
+        var pause = pickup.pauseLeft(batch.now);
+        if (pause.isPositive()) {
+            return new Outcome.TooManyWrongCodes(pause);
+        }
+        if (!pickup.code().equals(code)) {
+            order.setPickup(pickup.afterWrongCode(batch.now));
+            return new Outcome.WrongCode();
+        }
+        order.collect(
+                pickup.collected(new Pickup.Collection(staffId, staffName, batch.now)), batch.now);
+        return done(new OrderCollected(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    /// For an order that is on its way, corrects carrier and tracking numbers, or adds parcels.
+    public Outcome ship(Order.Shipment shipment) {
+        if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
+            return new Outcome.NotForDelivery(order);
+        }
+        boolean isOnItsWay = order.status() == OrderStatus.SHIPPING;
+        if (!isOnItsWay && order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (!isOnItsWay && order.hold() != null) {
+            return new Outcome.OnHold(order.hold());
+        }
+        // The label may have been printed before the change.
+        if (!isOnItsWay && order.addressChangedAt() != null && order.packedAt() == null) {
+            return new Outcome.AddressNotChecked();
+        }
+        var before = order.shipment();
+        if (before != null && before.includes(shipment) && shipment.includes(before)) {
+            return new Outcome.Done(order);
+        }
+        if (order.isRefunded()) {
+            return new Outcome.Refunded();
+        }
+        order.ship(shipment, batch.now);
+        return done(
+                OrderEvents.shipped(order, shipment, before != null && !shipment.includes(before)));
+    }
+
+    /// The order was not sent after all.
+    public Outcome withdrawShipment() {
+        if (order.status() != OrderStatus.SHIPPING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.isRefunded()) {
+            return new Outcome.Refunded();
+        }
+        order.withdrawShipment(batch.now);
+        return done(
+                new ShipmentWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    public Outcome deliver() {
+        if (order.status() != OrderStatus.SHIPPING) {
+            return new Outcome.WrongStatus(order);
+        }
+        order.deliver(batch.now);
+        return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    /// Holds a paid order that has not left the shop. Another hold stays, because it is the
+    /// stronger one.
+    public Outcome holdForReview() {
+        if (order.hold() == null
+                && (order.status() == OrderStatus.PREPARING
+                        || order.status() == OrderStatus.READY)) {
+            order.setHold(FulfilmentHold.REVIEW, batch.now);
+        }
+        return new Outcome.Done(order);
+    }
+
+    /// Ends the hold of [#holdForReview], and no other.
+    public Outcome endReview() {
+        if (order.hold() == FulfilmentHold.REVIEW) {
+            order.setHold(null, batch.now);
+        }
+        return new Outcome.Done(order);
+    }
+
+    private boolean canReachItsCustomerBy(Fulfilment.Type type) {
+        var wanted = order.fulfilment();
+        return settings().offers(type) && (wanted == null || wanted.type() == type);
+    }
+
+    private FulfilmentSettings settings() {
+        return batch.settings.fulfilment();
+    }
+
+    private Outcome done(OrderEvent event) {
+        batch.events.add(event);
+        return new Outcome.Done(order);
+    }
+
+    public sealed interface Outcome {
+
+        record Done(Order order) implements Outcome {}
+
+        record WrongStatus(Order order) implements Outcome {}
+
+        record OnHold(FulfilmentHold hold) implements Outcome {}
+
+        /// Without the delivery, less is left to pay than can be charged.
+        record TooCheap() implements Outcome {}
+
+        /// The order is to be sent, or there is no pick-up here.
+        record NotForPickup(Order order) implements Outcome {}
+
+        /// The order is collected in a store, or nothing is sent here.
+        record NotForDelivery(Order order) implements Outcome {}
+
+        /// Its customer has not chosen delivery.
+        record NoAddress() implements Outcome {}
+
+        record Packed() implements Outcome {}
+
+        /// Its address was changed after the payment, and it was not packed since.
+        record AddressNotChecked() implements Outcome {}
+
+        record Refunded() implements Outcome {}
+
+        record UnknownStore() implements Outcome {}
+
+        record WrongCode() implements Outcome {}
+
+        record TooManyWrongCodes(Duration remaining) implements Outcome {}
+    }
+}

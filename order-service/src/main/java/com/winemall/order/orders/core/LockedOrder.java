@@ -1,0 +1,195 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.outcome.OrderOutcome;
+import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+
+/// An order in the transaction that has locked it. The saga's outcomes, deadlines and cancellation
+/// are decided here; the other rules are grouped by their subject.
+public record LockedOrder(Order order, OrderBatch batch) {
+
+    static final String PACKED = "The order is packed. Ask the shop to cancel it";
+
+    public PaymentRules payment() {
+        return new PaymentRules(order, batch);
+    }
+
+    public ExtensionRules extension() {
+        return new ExtensionRules(order, batch);
+    }
+
+    public FulfilmentRules fulfilment() {
+        return new FulfilmentRules(order, batch);
+    }
+
+    public ReductionRules reductions() {
+        return new ReductionRules(order, batch);
+    }
+
+    public RefundRules refunds() {
+        return new RefundRules(order, batch);
+    }
+
+    public DisputeRules disputes() {
+        return new DisputeRules(order, batch);
+    }
+
+    /// Applies an outcome of the saga. One that is not newer than the last one applied has no
+    /// effect.
+    public void apply(OrderOutcome outcome) {
+        boolean isNew = outcome.version() > order.sagaVersion();
+        boolean isAwaited = isNew && order.status().isUndecided();
+        switch (outcome) {
+            case OrderAwaitingStock awaiting when isAwaited -> queued(awaiting);
+            case OrderCompleted completed when isAwaited -> completed(completed);
+            case OrderStockCommitted committed when isNew -> stockCommitted(committed);
+            case OrderCanceled canceled when isNew -> canceled(canceled);
+            // A reduction does not change the saga's version.
+            case OrderStockReduced reduced -> reductions().stockSettled(reduced.orderVersion());
+            case OrderAwaitingStock _,
+                    OrderCompleted _,
+                    OrderStockCommitted _,
+                    OrderCanceled _ -> {}
+        }
+    }
+
+    private void queued(OrderAwaitingStock awaiting) {
+        order.outcomeApplied(awaiting.version());
+        if (order.cancellation() == null) {
+            var askAgainAt = batch.now.plus(batch.settings.times().queueTimeout());
+            order.queue(awaiting.position(), askAgainAt, batch.now);
+        }
+    }
+
+    private void completed(OrderCompleted completed) {
+        order.outcomeApplied(completed.version());
+        order.price(order.bill().priced(completed), batch.now);
+        // A requested cancellation is still repeated at its own time. If each outcome postponed it,
+        // it might never be sent.
+        if (order.cancellation() == null) {
+            order.openForPayment(completed.paymentDueAt());
+            if (order.total() == 0) {
+                payment().startFree();
+            }
+        }
+    }
+
+    private void stockCommitted(OrderStockCommitted committed) {
+        switch (order.status()) {
+            case PAYING -> {
+                order.outcomeApplied(committed.version());
+                order.setDueAt(null);
+                payment().capture();
+            }
+            case PENDING, RESERVED, NOTPAYED ->
+                    throw new IllegalStateException(
+                            committed + " for an order in " + order.status());
+            case PREPARING,
+                    SHIPPING,
+                    DELIVERED,
+                    READY,
+                    COLLECTED,
+                    STOCK_OUT,
+                    TIMEOUT,
+                    CANCELLED -> {}
+        }
+    }
+
+    private void canceled(OrderCanceled canceled) {
+        order.outcomeApplied(canceled.version());
+        if (order.status().isEnded()) {
+            // The order ended here first. Now the saga has ended, too, and needs no further event.
+            order.setDueAt(null);
+        } else {
+            order.end(canceled.reason(), null, batch.now);
+            order.keepWordsOf(
+                    new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
+            payment().giveBack(null);
+        }
+        batch.undone.add(order);
+    }
+
+    /// Ends an order that was not paid or not collected in time, or repeats to the saga what it has
+    /// not answered.
+    ///
+    /// @throws IllegalStateException if the order has no reason to be due
+    public void handleDue() {
+        switch (order.status()) {
+            case NOTPAYED -> {
+                if (!order.isOverdue(batch.now)) {
+                    throw new IllegalStateException(
+                            order.id() + " has not missed its payment deadline");
+                }
+                end(new Order.Cancellation(CancelReason.PAYMENT_TIMEOUT, null));
+            }
+            case READY -> end(new Order.Cancellation(CancelReason.OVERDUE, null));
+            case PENDING, RESERVED -> repeatPlacement();
+            case PAYING -> repeat(OrderEvents.authorized(order));
+            case TIMEOUT, CANCELLED -> repeat(OrderEvents.ended(order, null));
+            case PREPARING, SHIPPING, DELIVERED, COLLECTED, STOCK_OUT ->
+                    throw new IllegalStateException(
+                            order.id() + " awaits no answer in status " + order.status());
+        }
+    }
+
+    private void repeatPlacement() {
+        repeat(OrderEvents.placed(order, batch.settings));
+        var cancellation = order.cancellation();
+        if (cancellation != null) {
+            repeat(OrderEvents.cancelRequested(order, cancellation));
+        } else if (order.status() == OrderStatus.RESERVED) {
+            order.setDueAt(batch.now.plus(batch.settings.times().queueTimeout()));
+        }
+    }
+
+    private void repeat(OrderEvent event) {
+        batch.events.add(event);
+        order.setDueAt(batch.askAgainAt());
+    }
+
+    /// Cancels an order that was not shipped, or asks the saga to while it is still deciding.
+    public Cancelled cancel(Order.Cancellation wanted) {
+        if (order.needsStaffFor(wanted)) {
+            return new Cancelled.NotPossible(order, PACKED);
+        }
+        if (order.status().isCancellableAtOnce()) {
+            end(wanted);
+            return new Cancelled.Done(order);
+        }
+        if (order.status().isUndecided() && order.cancellation() == null) {
+            order.requestCancellation(wanted, batch.askAgainAt(), batch.now);
+            batch.events.add(OrderEvents.cancelRequested(order, wanted));
+            return new Cancelled.Done(order);
+        }
+        return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
+                ? new Cancelled.Already(order)
+                : new Cancelled.NotPossible(order, "The order is " + order.status());
+    }
+
+    /// Cancels an order of a deleted account, unless it is paid and can be sent. One that would be
+    /// collected is refunded: there is no name left to compare with an identity document.
+    public void customerLeft() {
+        var wanted = order.fulfilment();
+        boolean isToCollect =
+                wanted == null
+                        ? !batch.settings.fulfilment().delivery()
+                        : wanted.type() == Fulfilment.Type.PICKUP;
+        if (order.status() != OrderStatus.PREPARING || isToCollect) {
+            cancel(new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null));
+        }
+    }
+
+    /// The money goes back at once. The saga releases stock and coupon, and answers with
+    /// [OrderCanceled].
+    void end(Order.Cancellation why) {
+        order.end(why.reason(), batch.askAgainAt(), batch.now);
+        order.keepWordsOf(why);
+        payment().giveBack(null);
+        batch.events.add(OrderEvents.ended(order, why.note()));
+    }
+}

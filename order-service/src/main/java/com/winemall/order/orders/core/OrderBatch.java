@@ -1,0 +1,166 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/// The orders that one transaction works on: locked together, changed in memory, and stored
+/// together with the messages and calls that follow.
+public final class OrderBatch {
+
+    final Instant now;
+    final OrderSettings settings;
+    final Supplier<UUID> ids;
+    final Rows<Payment> payments;
+    final Rows<PaymentExtension> extensions;
+    final Rows<Reduction> reductions;
+    final Rows<Refund> refunds;
+    final Rows<OrderDispute> disputes;
+    final List<OrderEvent> events = new ArrayList<>();
+    final List<ExtendHold> commands = new ArrayList<>();
+    final Map<OrderId, Payment> paymentCalls = new LinkedHashMap<>();
+    final List<Refund> refundCalls = new ArrayList<>();
+    final List<Order> paid = new ArrayList<>();
+    final List<Order> undone = new ArrayList<>();
+    private final Map<OrderId, Order> orders = new LinkedHashMap<>();
+    private final List<Order> placed = new ArrayList<>();
+
+    /// @param now the time of all changes, read after the orders were locked
+    /// @param ids for new reductions
+    /// @param locked by the caller
+    public OrderBatch(
+            Instant now,
+            OrderSettings settings,
+            Supplier<UUID> ids,
+            Collection<Order> locked,
+            Sources sources) {
+        this.now = now;
+        this.settings = settings;
+        this.ids = ids;
+        locked.forEach(order -> orders.put(order.id(), order));
+        var all = orders.keySet();
+        payments = new Rows<>(() -> sources.payments.of(all), Payment::orderId, Payment::orderId);
+        extensions =
+                new Rows<>(
+                        () -> sources.extensions.of(all),
+                        PaymentExtension::orderId,
+                        PaymentExtension::orderId);
+        reductions =
+                new Rows<>(() -> sources.reductions.of(all), Reduction::orderId, Reduction::id);
+        refunds = new Rows<>(() -> sources.refunds.of(all), Refund::orderId, Refund::id);
+        disputes =
+                new Rows<>(
+                        () -> sources.disputes.of(all), OrderDispute::orderId, OrderDispute::key);
+    }
+
+    public void place(Order order) {
+        orders.put(order.id(), order);
+        placed.add(order);
+        events.add(OrderEvents.placed(order, settings));
+    }
+
+    public Optional<LockedOrder> find(OrderId id) {
+        return Optional.ofNullable(orders.get(id)).map(order -> new LockedOrder(order, this));
+    }
+
+    /// @throws IllegalStateException if there is no such order
+    public LockedOrder get(OrderId id) {
+        return find(id).orElseThrow(() -> new IllegalStateException("no order " + id));
+    }
+
+    public List<LockedOrder> all() {
+        return orders.values().stream().map(order -> new LockedOrder(order, this)).toList();
+    }
+
+    /// When an event that is published now is repeated, unless the saga has answered.
+    Instant askAgainAt() {
+        return now.plus(settings.times().outcomeTimeout());
+    }
+
+    public List<Order> placedOrders() {
+        return placed;
+    }
+
+    public List<Order> changedOrders() {
+        return orders.values().stream().filter(Order::isChanged).toList();
+    }
+
+    /// Those of the changed orders that waiting requests and open pages have to learn of.
+    public List<Order> visiblyChangedOrders() {
+        return orders.values().stream().filter(Order::isVisiblyChanged).toList();
+    }
+
+    public List<Payment> changedPayments() {
+        return payments.changed();
+    }
+
+    public List<PaymentExtension> changedExtensions() {
+        return extensions.changed();
+    }
+
+    public List<Reduction> changedReductions() {
+        return reductions.changed();
+    }
+
+    public List<Refund> changedRefunds() {
+        return refunds.changed();
+    }
+
+    public List<OrderDispute> changedDisputes() {
+        return disputes.changed();
+    }
+
+    /// For the outbox.
+    public List<OrderEvent> events() {
+        return events;
+    }
+
+    /// For the outbox.
+    public List<ExtendHold> commands() {
+        return commands;
+    }
+
+    /// Leased for [PaymentSteps#next], which is to be called after the commit.
+    public Collection<Payment> paymentCalls() {
+        return paymentCalls.values();
+    }
+
+    /// Leased for [RefundSteps#next], which is to be called after the commit.
+    public List<Refund> refundCalls() {
+        return refundCalls;
+    }
+
+    /// Orders whose money was captured.
+    public List<Order> paid() {
+        return paid;
+    }
+
+    /// Orders whose stock and coupon the saga has released.
+    public List<Order> undone() {
+        return undone;
+    }
+
+    /// Reads the rows that belong to locked orders.
+    @FunctionalInterface
+    public interface Source<T> {
+
+        Collection<T> of(Set<OrderId> orders);
+    }
+
+    public record Sources(
+            Source<Payment> payments,
+            Source<PaymentExtension> extensions,
+            Source<Reduction> reductions,
+            Source<Refund> refunds,
+            Source<OrderDispute> disputes) {}
+}

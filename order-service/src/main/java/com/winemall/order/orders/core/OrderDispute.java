@@ -1,0 +1,16 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A dispute of an order's payment.
+///
+/// @param decidedBy the member of staff who recorded the decision; null if the provider reported it
+public record OrderDispute(OrderId orderId, Dispute dispute, @Nullable String decidedBy) {
+
+    Object key() {
+        return List.of(orderId, dispute.id());
+    }
+}

@@ -1,0 +1,21 @@
+package com.winemall.order.orders.core;
+
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// @param paymentWindow how long an accepted order can be paid
+/// @param reservationWindow the same if the customer may be away: the order was queued, grants a
+///   wish, or was placed by staff
+/// @param waitMax how long an order is queued at most
+/// @param outcomeTimeout after which the saga is sent an unanswered event again
+/// @param queueTimeout the same while the order is queued
+/// @param paymentTimeout how long a cancellation waits for a payment under way
+@ConfigurationProperties("winemall.orders")
+public record OrderTimes(
+        @DefaultValue("5m") Duration paymentWindow,
+        @DefaultValue("24h") Duration reservationWindow,
+        @DefaultValue("7d") Duration waitMax,
+        @DefaultValue("30s") Duration outcomeTimeout,
+        @DefaultValue("10m") Duration queueTimeout,
+        @DefaultValue("4s") Duration paymentTimeout) {}

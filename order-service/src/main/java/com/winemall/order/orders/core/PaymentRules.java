@@ -1,0 +1,194 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.order.orders.core.PayOrder.Outcome;
+import com.winemall.order.orders.core.PayOrder.Outcome.Refusal;
+import com.winemall.order.orders.core.PaymentProvider.ActionRequired;
+import com.winemall.order.orders.core.PaymentProvider.Answer;
+import com.winemall.order.orders.core.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.PaymentProvider.Captured;
+import com.winemall.order.orders.core.PaymentProvider.Charged;
+import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.PaymentProvider.Rejected;
+import com.winemall.order.orders.core.PaymentProvider.Released;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// How an order is paid: its money is authorised, the saga commits the stock, and only then is the
+/// money captured. [#confirmed] says what a late payment does.
+public record PaymentRules(Order order, OrderBatch batch) {
+
+    /// Why an order cannot be paid now; empty if it can.
+    public static Optional<Refusal> refusal(
+            Order order, FulfilmentSettings fulfilment, Instant now) {
+        if (order.status() != OrderStatus.NOTPAYED) {
+            return Optional.of(
+                    order.status() == OrderStatus.TIMEOUT
+                            ? new Outcome.WindowClosed(order)
+                            : new Outcome.NotPayable(order));
+        }
+        if (order.isOverdue(now)) {
+            return Optional.of(new Outcome.WindowClosed(order));
+        }
+        return fulfilment.lacksAddress(order)
+                ? Optional.of(new Outcome.AddressMissing(order))
+                : Optional.empty();
+    }
+
+    /// Sets the order to PAYING before any money moves. The order's lock decides between this, the
+    /// deadline, a cancellation and a second payment.
+    ///
+    /// @return leased for [PaymentSteps#pay]; empty if there is a [#refusal]
+    public Optional<Payment> start(PaymentToken token) {
+        return refusal(order, batch.settings.fulfilment(), batch.now).isPresent()
+                ? Optional.empty()
+                : Optional.of(attempt(token));
+    }
+
+    /// With nothing to pay, the payment begins at once.
+    void startFree() {
+        call(attempt(PaymentToken.NONE));
+    }
+
+    private Payment attempt(PaymentToken token) {
+        order.startPaying(batch.now);
+        return batch.payments.put(
+                Payment.attempt(
+                        order,
+                        batch.payments.find(order),
+                        token,
+                        batch.settings.mode(),
+                        batch.now));
+    }
+
+    /// Applies an answer of the provider.
+    ///
+    /// @param asked the payment as it was when the provider was called
+    /// @return false if the payment has moved on since; nothing has changed then
+    public boolean settle(Payment asked, Answer answer) {
+        var payment = Objects.requireNonNull(batch.payments.find(order));
+        if (!payment.isSameAttemptAs(asked)) {
+            return false;
+        }
+        var now = batch.now;
+        switch (answer) {
+            case Authorized(var reference) -> confirmed(payment.amount(), reference, false);
+            case Charged(var reference) -> confirmed(payment.amount(), reference, true);
+            case Declined(var reason) -> failed(payment, reason);
+            case Rejected(var reason) -> failed(payment, reason);
+            case NotDone(var reason) -> failed(payment, reason);
+            case ActionRequired _ ->
+                    failed(payment, "the customer has to act at the provider's page");
+            case Captured _ -> captured(payment);
+            case CaptureRefused(var reason) -> end(CancelReason.OVERDUE, reason);
+            case Released _ -> batch.payments.put(payment.released(now));
+            case RefundDue(var amount) -> {
+                batch.payments.put(payment.leftToRefund(now));
+                // An order ends once, so its id names its last refund.
+                new RefundRules(order, batch).request(order.id().value(), amount);
+            }
+            case Unknown(var reason) -> {
+                var delay = batch.settings.payments().retryDelay(payment.failures());
+                batch.payments.put(payment.postponed(now.plus(delay), reason, now));
+            }
+        }
+        return true;
+    }
+
+    /// Applies the provider's record of the payment, which was looked up after a webhook.
+    ///
+    /// @return false if the provider has to report it again
+    public boolean reported(Intent intent) {
+        boolean hasEnded =
+                order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED;
+        return !hasEnded
+                || intent.money() != Money.CAPTURED
+                || confirmed(intent.amount(), intent.reference(), true);
+    }
+
+    /// The provider has reserved or taken money, before or after the deadline. What counts is
+    /// whether the payment *began* in time: [#start] refuses a later one.
+    ///
+    /// @return false if the provider has to report it again
+    private boolean confirmed(long amount, @Nullable String reference, boolean isTaken) {
+        var payment = batch.payments.find(order);
+        if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
+            // It began in time, so it counts however late it is. If the hold has expired meanwhile,
+            // the saga ends the order with STOCK_LOST, and the money goes back.
+            batch.payments.put(
+                    payment.authorized(reference, isTaken ? batch.now : null, batch.now));
+            order.authorize(batch.askAgainAt(), batch.now);
+            batch.events.add(OrderEvents.authorized(order));
+            return true;
+        }
+        // The order has ended, and stays ended: the money goes back.
+        if (payment == null) {
+            call(Payment.unasked(order.id(), amount, batch.settings.mode(), batch.now));
+            return true;
+        }
+        if (payment.capturedAt() != null) {
+            // This money is known, and a refund returns it.
+            return true;
+        }
+        if (payment.status() == PaymentStatus.RETURNING) {
+            // The release under way may have looked before the money arrived.
+            return false;
+        }
+        call(payment.returning(null, batch.now));
+        return true;
+    }
+
+    /// The customer may try again until the deadline.
+    private void failed(Payment payment, String reason) {
+        if (order.isOverdue(batch.now)) {
+            end(CancelReason.PAYMENT_TIMEOUT, reason);
+        } else {
+            order.reopenForPayment(batch.now);
+            batch.payments.put(payment.failed(reason, batch.now));
+        }
+    }
+
+    /// The stock is committed. A repeated outcome finds the payment CAPTURING, and changes nothing.
+    void capture() {
+        var payment = batch.payments.find(order);
+        if (payment != null && payment.status() == PaymentStatus.AUTHORIZED) {
+            call(payment.capturing(batch.now));
+        }
+    }
+
+    private void captured(Payment payment) {
+        batch.payments.put(payment.captured(batch.now));
+        order.markPaid(payment.test(), batch.now);
+        batch.paid.add(order);
+        batch.events.add(OrderEvents.paid(order, batch.settings.fulfilment()));
+    }
+
+    /// @param error in the provider's words
+    private void end(CancelReason why, String error) {
+        order.end(why, batch.askAgainAt(), batch.now);
+        giveBack(error);
+        batch.events.add(OrderEvents.ended(order, null));
+    }
+
+    /// The order has ended. Even a failed payment is released: that closes the intent, so that a
+    /// late authorisation is refused.
+    void giveBack(@Nullable String error) {
+        // An order that could never be paid has no payment to read.
+        var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
+        if (payment != null) {
+            call(payment.returning(error, batch.now));
+        }
+    }
+
+    private void call(Payment leased) {
+        batch.paymentCalls.put(order.id(), batch.payments.put(leased));
+    }
+}

@@ -1,0 +1,139 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.PaymentProvider.Answer;
+import com.winemall.order.orders.core.PaymentProvider.Authorization;
+import com.winemall.order.orders.core.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.PaymentProvider.Captured;
+import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.PaymentProvider.Opened;
+import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.PaymentProvider.Released;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The calls of the provider that each step of a payment takes. They are made outside any
+/// transaction, and [PaymentRules#settle] applies their answer. The provider recognises a repeated
+/// call by its key.
+public record PaymentSteps(
+        PaymentProvider provider, Attempts payments, PaymentMode mode, InstantSource clock) {
+
+    /// Authorises a payment that has just started.
+    public Authorization pay(Payment payment) {
+        var answer = authorize(payment);
+        return answer instanceof Unknown ? recover(payment) : answer;
+    }
+
+    private Authorization authorize(Payment payment) {
+        var token = Objects.requireNonNull(payment.token());
+        return switch (provider.open(payment.charge())) {
+            case Opened(var reference) ->
+                    confirm(payment, payment.charge().withReference(reference), token);
+            case NotDone notDone -> notDone;
+        };
+    }
+
+    private Authorization confirm(Payment payment, Charge charge, PaymentToken token) {
+        if (!charge.equals(payment.charge()) && !payments.rememberReference(charge)) {
+            return new NotDone("another instance has ended this attempt");
+        }
+        var answer = provider.authorize(charge, token);
+        return answer instanceof Declined declined && charge.attempt() > 1
+                ? declinedUnlessPaid(charge, declined)
+                : answer;
+    }
+
+    /// An earlier attempt may have moved the money after we had given it up. The provider then
+    /// refuses another payment for the order.
+    private Authorization declinedUnlessPaid(Charge charge, Declined declined) {
+        return switch (provider.find(charge)) {
+            case Intent intent -> intent.answerTo(charge, mode).orElse(declined);
+            case NotKnown _ -> declined;
+            case Unknown unknown -> unknown;
+        };
+    }
+
+    /// The step of a payment that is due. An order that costs nothing takes the same way without
+    /// the provider.
+    public Answer next(Payment payment) {
+        return switch (payment.status()) {
+            case AUTHORIZING -> payment.isFree() ? new Authorized(null) : recover(payment);
+            case CAPTURING -> capture(payment);
+            case RETURNING -> giveBack(payment);
+            case FAILED, AUTHORIZED, CAPTURED, RETURNED ->
+                    throw new IllegalStateException(
+                            payment.orderId() + " has no next step in " + payment.status());
+        };
+    }
+
+    /// Finds out what became of an authorisation whose answer was lost.
+    private Authorization recover(Payment asked) {
+        // The lost call may have stored a reference.
+        var payment = payments.find(asked.orderId()).filter(asked::isSameAttemptAs).orElse(asked);
+        return switch (provider.find(payment.charge())) {
+            case Intent intent ->
+                    intent.answerTo(payment.charge(), mode)
+                            .orElseGet(() -> notTaken(payment, intent));
+            case NotKnown _ -> authorizeAgain(payment);
+            case Unknown unknown -> unknown;
+        };
+    }
+
+    private Authorization notTaken(Payment payment, Intent intent) {
+        return intent.money() == Money.NONE && intent.attempt() >= payment.attempt()
+                ? new Declined("the card was declined")
+                : authorizeAgain(payment);
+    }
+
+    /// Under the same key, so that a first call which arrives late is the same one. What such a
+    /// call authorises after the provider has answered that it can do nothing now is found by the
+    /// next attempt, or released when the order ends.
+    private Authorization authorizeAgain(Payment payment) {
+        return clock.instant().isBefore(payment.authorizeUntil())
+                ? authorize(payment)
+                : new NotDone("the deadline passed before the provider received the payment");
+    }
+
+    private Answer capture(Payment payment) {
+        boolean wasChargedAtOnce = payment.capturedAt() != null;
+        return wasChargedAtOnce || payment.isFree() || payment.isFromTrialBefore(mode)
+                ? new Captured()
+                : provider.capture(payment.charge());
+    }
+
+    private Answer giveBack(Payment payment) {
+        if (payment.isFree() || payment.isFromTrialBefore(mode)) {
+            return new Released();
+        }
+        if (payment.capturedAt() != null) {
+            return new RefundDue(payment.rest());
+        }
+        return switch (provider.release(payment.charge())) {
+            case Released released -> released;
+            // Without our knowledge, so perhaps another amount.
+            case AlreadyCaptured _ ->
+                    provider.find(payment.charge()) instanceof Intent intent
+                            ? new RefundDue(intent.amount())
+                            : new Unknown("captured, and cannot be looked up now");
+            case Unknown unknown -> unknown;
+        };
+    }
+
+    /// Stored payments, outside any transaction.
+    public interface Attempts {
+
+        Optional<Payment> find(OrderId order);
+
+        /// Stores the provider's id of a payment that is being authorised.
+        ///
+        /// @return false if that attempt is over
+        boolean rememberReference(Charge charge);
+    }
+}

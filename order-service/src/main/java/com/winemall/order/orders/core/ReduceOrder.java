@@ -1,0 +1,38 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.OrderLine;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A refund by staff.
+///
+/// @param lines to take back; may be empty
+/// @param amount in minor units; null for what the lines cost
+/// @param reason for colleagues
+/// @param message for the customer
+/// @param restock whether the units are sold again
+public record ReduceOrder(
+        List<OrderLine> lines,
+        @Nullable Long amount,
+        String reason,
+        @Nullable String message,
+        boolean restock) {
+
+    public ReduceOrder {
+        lines = List.copyOf(lines);
+    }
+
+    public sealed interface Outcome {
+
+        record Reduced(Order order, Reduction reduction) implements Outcome {}
+
+        /// The request has no effect: its lines, or the whole order, were cancelled before; or
+        /// nothing was left, so the order has ended.
+        record Settled(Order order) implements Outcome {}
+
+        record NotPossible(Order order, String detail) implements Outcome {}
+
+        /// The order does not have these units, or not so much money is left.
+        record TooMuch(String detail) implements Outcome {}
+    }
+}

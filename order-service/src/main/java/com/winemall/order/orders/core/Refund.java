@@ -1,0 +1,231 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentProvider.ChargedBack;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.Disputed;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Money that a customer is to get back, and the rules for asking the provider. Pure: no clock and
+/// no I/O.
+///
+/// @param id of its reduction; of its order, if it returns what was left when the order ended
+/// @param amount in minor units
+/// @param attempt from 1; the next one begins only after the provider has refused this one
+/// @param error the provider's last reason for not making it
+/// @param settlement how staff paid it, in their words for the customer
+/// @param settledBy the name of that member of staff
+/// @param since when it got its state, or its attempt began
+/// @param dueAt when [RefundSteps#next] is due
+public record Refund(
+        UUID id,
+        OrderId orderId,
+        long amount,
+        RefundState state,
+        int attempt,
+        @Nullable String error,
+        @Nullable String settlement,
+        @Nullable String settledBy,
+        Instant requestedAt,
+        Instant since,
+        @Nullable Instant dueAt) {
+
+    /// How long one instance has for a step: longer than the three calls that it may take.
+    public static final Duration LEASE = Duration.ofSeconds(20);
+
+    /// Payment companies limit the attempts to cancel a payment. What is left of that limit is for
+    /// staff.
+    private static final int ATTEMPTS_MAX = 3;
+
+    private static final int RETRY_FACTOR = 6;
+    private static final Duration POLL_MAX = Duration.ofHours(1);
+
+    /// A confirmed refund is looked at daily for this long, in case the webhook of its failure is
+    /// lost. Stripe reports a failure within weeks.
+    private static final Duration FAILS_WITHIN = Duration.ofDays(45);
+
+    static Refund requested(UUID id, OrderId order, long amount, Instant now, Instant due) {
+        return new Refund(
+                id, order, amount, RefundState.REQUESTED, 1, null, null, null, now, now, due);
+    }
+
+    /// What the provider's record of the payment says about this refund.
+    ///
+    /// @param disputes of the payment, with what staff have recorded about them
+    /// @return empty if the provider has to be asked for it
+    Optional<RefundAnswer> answerIn(Intent intent, List<Dispute> disputes) {
+        var made =
+                IntStream.rangeClosed(1, attempt)
+                        .mapToObj(it -> intent.refunds().get(name(it)))
+                        .filter(it -> it != null && !(it instanceof RefundFailed))
+                        .findFirst();
+        var failure = Optional.ofNullable(intent.refunds().get(name(attempt)));
+        if (made.isPresent()) {
+            return made;
+        }
+        if (failure.isEmpty() && state == RefundState.REFUNDED) {
+            return Optional.of(new Refunded());
+        }
+        // Disputes come before a failure: staff must not pay what the bank may return as well.
+        return answerOf(disputes, intent).or(() -> failure).or(() -> answerOf(intent.money()));
+    }
+
+    private static Optional<RefundAnswer> answerOf(List<Dispute> disputes, Intent intent) {
+        if (disputes.stream().anyMatch(it -> it.status() == DisputeStatus.OPEN)) {
+            return Optional.of(new Disputed());
+        }
+        long lost =
+                disputes.stream()
+                        .filter(it -> it.status() == DisputeStatus.LOST)
+                        .mapToLong(Dispute::amount)
+                        .sum();
+        if (lost == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                lost >= intent.amount() - intent.refunded()
+                        ? new ChargedBack()
+                        : new RefundFailed(
+                                "the bank has returned a part in a dispute: pay only the rest"));
+    }
+
+    private Optional<RefundAnswer> answerOf(Money money) {
+        if (state == RefundState.FAILED) {
+            // Only staff begin another attempt.
+            return Optional.of(new RefundFailed(Objects.requireNonNull(error)));
+        }
+        return switch (money) {
+            case NONE, AUTHORIZED -> Optional.of(new RefundFailed("no money is captured"));
+            // By staff, at the provider's own pages.
+            case RETURNED -> Optional.of(new Refunded());
+            case CAPTURED -> Optional.empty();
+        };
+    }
+
+    /// Asks for less if staff have refunded the difference at the provider's own pages.
+    RefundRequest request(Intent intent) {
+        long left = intent.amount() - intent.refunded();
+        return new RefundRequest(name(attempt), Math.min(amount, left), left);
+    }
+
+    /// Unique within the payment. Providers keep these names, so they must not change.
+    private String name(int ofAttempt) {
+        var first = id.equals(orderId.value()) ? "rest" : id.toString();
+        return ofAttempt == 1 ? first : first + "-" + ofAttempt;
+    }
+
+    /// The refund after an answer of the provider.
+    Refund after(RefundAnswer answer, PaymentSettings settings, Instant now) {
+        return switch (answer) {
+            case Refunded _ -> refunded(now);
+            case RefundPending _ -> waiting(RefundState.ACCEPTED, null, settings, now);
+            case Disputed _ -> waiting(RefundState.HELD, null, settings, now);
+            case ChargedBack _ -> moved(RefundState.CHARGED_BACK, null, now, null);
+            case RefundFailed(var reason) -> moved(RefundState.FAILED, reason, now, null);
+            case RefundRefused(var reason) ->
+                    attempt < ATTEMPTS_MAX
+                            ? nextAttempt(
+                                    reason,
+                                    now,
+                                    now.plus(
+                                            settings.refundRetryDelay()
+                                                    .multipliedBy(
+                                                            Math.powExact(
+                                                                    RETRY_FACTOR, attempt - 1))))
+                            : moved(RefundState.FAILED, reason, now, null);
+            case Unknown(var reason) ->
+                    state == RefundState.REFUNDED
+                            ? refunded(now)
+                            : waiting(
+                                    state,
+                                    state == RefundState.FAILED ? error : reason,
+                                    settings,
+                                    now);
+        };
+    }
+
+    private Refund refunded(Instant now) {
+        boolean mayFail = state != RefundState.REFUNDED || now.isBefore(since.plus(FAILS_WITHIN));
+        return moved(
+                RefundState.REFUNDED, null, now, mayFail ? now.plus(Duration.ofDays(1)) : null);
+    }
+
+    /// The provider is asked again after a tenth of the time that the refund has waited.
+    private Refund waiting(
+            RefundState to, @Nullable String reason, PaymentSettings settings, Instant now) {
+        var tenth = Duration.between(to == state ? since : now, now).dividedBy(10);
+        long delay =
+                Math.max(
+                        settings.retryMin().toMillis(),
+                        Math.min(tenth.toMillis(), POLL_MAX.toMillis()));
+        return moved(to, reason, now, now.plusMillis(delay));
+    }
+
+    /// Staff have removed the cause of its failure.
+    Refund retried(Instant now) {
+        return nextAttempt(null, now, now);
+    }
+
+    Refund settled(String words, String by, Instant now) {
+        return new Refund(
+                id,
+                orderId,
+                amount,
+                RefundState.SETTLED,
+                attempt,
+                error,
+                words,
+                by,
+                requestedAt,
+                now,
+                null);
+    }
+
+    private Refund nextAttempt(@Nullable String reason, Instant now, Instant due) {
+        return new Refund(
+                id,
+                orderId,
+                amount,
+                RefundState.REQUESTED,
+                attempt + 1,
+                reason,
+                null,
+                null,
+                requestedAt,
+                now,
+                due);
+    }
+
+    private Refund moved(
+            RefundState to, @Nullable String reason, Instant now, @Nullable Instant due) {
+        return new Refund(
+                id,
+                orderId,
+                amount,
+                to,
+                attempt,
+                reason,
+                null,
+                null,
+                requestedAt,
+                to == state ? since : now,
+                due);
+    }
+}

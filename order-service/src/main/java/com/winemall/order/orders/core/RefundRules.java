@@ -1,0 +1,89 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// What the provider or staff do about the refunds of an order. The customer is told of a success,
+/// staff of a failure.
+public record RefundRules(Order order, OrderBatch batch) {
+
+    /// Has no effect if there is a refund with this id.
+    ///
+    /// @param amount in minor units; 0 needs no refund
+    void request(UUID id, long amount) {
+        if (amount > 0 && find(id).isEmpty()) {
+            var refund =
+                    Refund.requested(
+                            id, order.id(), amount, batch.now, batch.now.plus(Refund.LEASE));
+            batch.refundCalls.add(batch.refunds.put(refund));
+        }
+    }
+
+    /// @param asked the refund as it was when the provider was called
+    /// @return empty if it has moved on since; nothing has changed then
+    public Optional<Refund> answered(Refund asked, RefundAnswer answer) {
+        return find(asked.id())
+                .filter(it -> it.state() == asked.state() && it.attempt() == asked.attempt())
+                .map(it -> change(it, it.after(answer, batch.settings.payments(), batch.now)));
+    }
+
+    /// @return empty unless it had failed
+    public Optional<Refund> retry(UUID id) {
+        return failed(id).map(it -> change(it, it.retried(batch.now)));
+    }
+
+    /// Records that staff have paid it. Only a refund that has failed can be settled: the provider
+    /// may still make any other. Nor can it during a dispute.
+    ///
+    /// @param words for the customer, about how it was paid
+    /// @param by the name of the member of staff
+    /// @return empty if it cannot be settled
+    public Optional<Refund> settle(UUID id, String words, String by) {
+        return failed(id)
+                .filter(_ -> !new DisputeRules(order, batch).isOpen())
+                .map(it -> change(it, it.settled(words, by, batch.now)));
+    }
+
+    private Optional<Refund> find(UUID id) {
+        return batch.refunds.of(order).stream().filter(it -> it.id().equals(id)).findFirst();
+    }
+
+    private Optional<Refund> failed(UUID id) {
+        return find(id).filter(it -> it.state() == RefundState.FAILED);
+    }
+
+    private Refund change(Refund before, Refund after) {
+        if (after.state() != before.state()) {
+            order.nextVersion(batch.now);
+            switch (after.state()) {
+                case REFUNDED, SETTLED ->
+                        batch.events.add(
+                                OrderEvents.refunded(
+                                        order, after, messageOf(after), isNothingKept()));
+                case FAILED ->
+                        batch.events.add(
+                                OrderEvents.refundFailed(
+                                        order, after, before.state() == RefundState.REFUNDED));
+                // After a chargeback the bank tells the customer.
+                case REQUESTED, ACCEPTED, HELD, CHARGED_BACK -> {}
+            }
+        }
+        return batch.refunds.put(after);
+    }
+
+    private boolean isNothingKept() {
+        var payment = Objects.requireNonNull(batch.payments.find(order));
+        return payment.status() == PaymentStatus.RETURNED || payment.rest() == 0;
+    }
+
+    private @Nullable String messageOf(Refund refund) {
+        return batch.reductions.of(order).stream()
+                .filter(it -> it.id().value().equals(refund.id()))
+                .findFirst()
+                .map(Reduction::message)
+                .orElse(null);
+    }
+}

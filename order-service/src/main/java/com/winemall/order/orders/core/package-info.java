@@ -1,0 +1,8 @@
+/// The rules of orders and of their money. They are plain Java, and are given the time and new ids.
+/// Start reading at [com.winemall.order.orders.core.LockedOrder].
+@NamedInterface("core")
+@NullMarked
+package com.winemall.order.orders.core;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

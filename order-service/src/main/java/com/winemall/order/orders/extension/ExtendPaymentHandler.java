@@ -1,0 +1,67 @@
+package com.winemall.order.orders.extension;
+
+import com.winemall.order.orders.OrderTable;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.ExtensionRules.Outcome;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.PaymentExtension;
+import com.winemall.order.orders.core.PaymentSettings;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.Orders;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/// Gives a customer more time to pay: asks product-service to hold the stock for longer, and waits
+/// until [ExtensionReplyHandler] has moved the deadline.
+@Component
+class ExtendPaymentHandler {
+
+    private final Orders orders;
+    private final OrderBatches batches;
+    private final OrderTable<PaymentExtension> extensions;
+    private final OrderWatchers watchers;
+    private final PaymentSettings settings;
+
+    ExtendPaymentHandler(
+            Orders orders,
+            OrderBatches batches,
+            OrderTable<PaymentExtension> extensions,
+            OrderWatchers watchers,
+            PaymentSettings settings) {
+        this.orders = orders;
+        this.batches = batches;
+        this.extensions = extensions;
+        this.watchers = watchers;
+        this.settings = settings;
+    }
+
+    /// @return empty if there is no such order, or it belongs to another customer
+    Optional<Outcome> handle(OrderId id, CustomerId customer) {
+        return batches.change(
+                        id,
+                        order -> order.customerId().equals(customer),
+                        it -> it.extension().request())
+                .map(it -> it instanceof Outcome.Unanswered(var order) ? awaitReply(order) : it);
+    }
+
+    private Outcome awaitReply(Order before) {
+        var id = before.id();
+        watchers.await(before, _ -> true, settings.answerTimeout());
+        var order = orders.find(id).orElseThrow();
+        if (!Objects.equals(order.paymentDueAt(), before.paymentDueAt())) {
+            return new Outcome.Extended(order);
+        }
+        if (order.status() != OrderStatus.NOTPAYED) {
+            return new Outcome.WrongStatus(order);
+        }
+        var extension = extensions.of(Set.of(id)).iterator().next();
+        return extension.status() == PaymentExtension.Status.REFUSED
+                ? new Outcome.OthersWait(order)
+                : new Outcome.Unanswered(order);
+    }
+}

@@ -1,0 +1,56 @@
+package com.winemall.order.orders.extension;
+
+import static com.winemall.order.orders.web.OrderProblem.refused;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.ExtensionRules.Outcome;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class PaymentExtensionController {
+
+    private final ExtendPaymentHandler extending;
+
+    PaymentExtensionController(ExtendPaymentHandler extending) {
+        this.extending = extending;
+    }
+
+    /// Moves the payment deadline by one payment window, up to ten times, while no other order is
+    /// queued for the wine.
+    @Operation(summary = "Ask for more time to pay")
+    @PostMapping("/api/orders/{id}/payment-extensions")
+    OrderView extend(Caller caller, @PathVariable UUID id) {
+        var outcome = extending.handle(new OrderId(id), caller.id());
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
+            case Outcome.Extended(var order) -> OrderView.of(order);
+            case Outcome.OthersWait(var order) ->
+                    throw refused(
+                            OrderProblem.OTHERS_WAIT,
+                            "Other customers wait for this wine. Pay by " + order.paymentDueAt(),
+                            order);
+            case Outcome.LimitReached(var order) ->
+                    throw refused(
+                            OrderProblem.EXTENSION_LIMIT_REACHED,
+                            "The deadline was moved ten times. Pay by " + order.paymentDueAt(),
+                            order);
+            case Outcome.WrongStatus(var order) ->
+                    throw refused(
+                            OrderProblem.WRONG_STATUS,
+                            "Only an order that can be paid gets more time",
+                            order);
+            case Outcome.Unanswered _ ->
+                    throw new ProblemException(
+                            CommonProblem.SERVICE_UNAVAILABLE,
+                            "product-service has not answered yet; the deadline moves when it does");
+        };
+    }
+}

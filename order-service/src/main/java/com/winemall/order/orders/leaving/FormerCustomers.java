@@ -1,0 +1,137 @@
+package com.winemall.order.orders.leaving;
+
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.firstcome.Departures;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.settings.Retention;
+import com.winemall.starter.messaging.BatchListener;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/// Cancels what former customers have not paid or would have to collect, and ends their places in
+/// the queues of sale events. Paid parcels still reach them.
+///
+/// Deletes addresses and notes in their orders: of paid orders when the time is over for which
+/// contracts have to be kept, of others at once.
+@Component
+class FormerCustomers extends BatchListener<UserEvent> {
+
+    private static final Logger log = LoggerFactory.getLogger(FormerCustomers.class);
+
+    private static final String OPEN_ORDERS =
+            """
+            select id
+            from former_customer
+            join customer_order using (customer_id)
+            where (status in ('PENDING', 'RESERVED', 'NOTPAYED', 'READY')
+                   or status = 'PREPARING' and fulfilment ->> 'type' is distinct from 'DELIVERY')
+            """;
+
+    private final JdbcClient jdbc;
+    private final OrderBatches batches;
+    private final Departures departures;
+    private final Retention retention;
+    private final Clock clock;
+
+    FormerCustomers(
+            JdbcClient jdbc,
+            OrderBatches batches,
+            Departures departures,
+            Retention retention,
+            Clock clock) {
+        super(Topics.USER_EVENTS, "leaving");
+        this.jdbc = jdbc;
+        this.batches = batches;
+        this.departures = departures;
+        this.retention = retention;
+        this.clock = clock;
+    }
+
+    @Override
+    public boolean listensFor(Class<? extends Message> type) {
+        return type == CustomerLeft.class;
+    }
+
+    @Override
+    protected void handle(List<UserEvent> events) {
+        var left = only(CustomerLeft.class, events);
+        add(left);
+        var customers = left.stream().map(customer -> customer.customerId().value()).toList();
+        cancel(
+                jdbc.sql(OPEN_ORDERS + "and customer_id = any(:customers::uuid[])")
+                        .param("customers", texts(customers, id -> id)));
+        departures.add(customers);
+    }
+
+    private void add(List<CustomerLeft> left) {
+        jdbc.sql(
+                        """
+                        insert into former_customer (customer_id, left_at)
+                        select id, at
+                        from unnest(:ids::uuid[], :ats::timestamptz[]) as former (id, at)
+                        order by id
+                        on conflict (customer_id) do nothing
+                        """)
+                .param("ids", texts(left, CustomerLeft::customerId))
+                .param("ats", texts(left, CustomerLeft::at))
+                .update();
+    }
+
+    /// For orders that were being paid when their customers left.
+    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void cancelOrders() {
+        cancel(jdbc.sql(OPEN_ORDERS));
+    }
+
+    private void cancel(JdbcClient.StatementSpec orders) {
+        var open = orders.query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
+        batches.changeAll(open, batch -> batch.all().forEach(LockedOrder::customerLeft));
+    }
+
+    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void deletePersonalData() {
+        int changed =
+                jdbc.sql(
+                                """
+                                update customer_order
+                                set fulfilment = null, delivery_note = null, cancel_note = null,
+                                    cancel_message = null
+                                where id in (
+                                    select customer_order.id
+                                    from former_customer
+                                    join customer_order using (customer_id)
+                                    left join payment on payment.order_id = customer_order.id
+                                    where (fulfilment ->> 'type' = 'DELIVERY'
+                                           or delivery_note is not null
+                                           or cancel_note is not null
+                                           or cancel_message is not null)
+                                      and (customer_order.updated_at < :before
+                                           or customer_order.status in
+                                                  ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
+                                              and payment.captured_at is null)
+                                    for update of customer_order skip locked)
+                                """)
+                        .param("before", utc(clock.instant().minus(retention.contracts())))
+                        .update();
+        if (changed > 0) {
+            log.atInfo()
+                    .addKeyValue("orders", changed)
+                    .log("personal data of former customers deleted");
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/// What becomes of the orders of customers who delete their accounts.
+@NullMarked
+package com.winemall.order.orders.leaving;
+
+import org.jspecify.annotations.NullMarked;

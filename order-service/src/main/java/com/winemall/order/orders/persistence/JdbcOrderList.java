@@ -1,0 +1,186 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.order.orders.persistence.OrderRows.SELECT;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.OrderList.Search;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+@Repository
+class JdbcOrderList implements OrderList {
+
+    private static final String HAS_ID =
+            """
+            (id = :text::uuid
+             or customer_id = :text::uuid
+             or event_id = :text::uuid
+             or lines @> ('[{"productId":"' || :text::text || '"}]')::jsonb)
+            """;
+
+    private static final String HAS_NUMBER =
+            """
+            (right(id::text, 8) = replace(:text, ' ', '')
+             or lower(coupon_code) = :text
+             or lower(tracking_number) = :text
+             or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
+                @> to_jsonb(:text::text))
+            """;
+
+    private static final String HAS_TEXT =
+            """
+            (lower(coupon_code) = :text
+             or lower(tracking_number) = :text
+             or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
+                @> to_jsonb(:text::text)
+             or strpos(lower(jsonb_path_query_array(lines, '$[*].name')::text), :text) > 0)
+            """;
+
+    /// As [Order#isRefunded]; the version before does not set the column.
+    private static final String IS_REFUNDED =
+            "(refunded or subtotal = 0 and status in ('SHIPPING', 'DELIVERED', 'COLLECTED'))";
+
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    /// The end of an order's id, as customers see it.
+    private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4} ?[0-9a-f]{4}");
+
+    private final JdbcClient jdbc;
+
+    JdbcOrderList(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<Order> page(Search search, @Nullable OrderId after, long offset, int size) {
+        var where = where(search) + " and number <= :settled";
+        if (after != null) {
+            where +=
+                    " and (number, id) >"
+                            + " ((select number from customer_order where id = :after), :after)";
+        }
+        return jdbc.sql(
+                        SELECT
+                                + "where "
+                                + where
+                                + " order by number, id offset :offset limit :size")
+                .params(parameters(search))
+                .param("settled", settled())
+                .param("after", after == null ? null : after.value())
+                .param("offset", offset)
+                .param("size", size)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    /// The last number below which no order can appear any more: see V60. The sequence has to be
+    /// read first.
+    private int settled() {
+        int last =
+                jdbc.sql("select last_value from customer_order_number")
+                        .query(Integer.class)
+                        .single();
+        return jdbc.sql(
+                        """
+                        select least(:last, min(objid::bigint))
+                        from pg_locks
+                        where locktype = 'advisory' and classid = 60 and objsubid = 2
+                          and database = (select oid
+                                          from pg_database
+                                          where datname = current_database())
+                        """)
+                .param("last", last)
+                .query(Integer.class)
+                .single();
+    }
+
+    @Override
+    public long count(Search search) {
+        return jdbc.sql("select count(*) from customer_order where " + where(search))
+                .params(parameters(search))
+                .query(Long.class)
+                .single();
+    }
+
+    @Override
+    public List<Order> readyUnder(String pickupCode) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where status = 'READY' and pickup ->> 'code' = :code
+                                order by number, id
+                                """)
+                .param("code", pickupCode)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public Map<String, List<OrderId>> named(Set<String> names) {
+        return jdbc
+                .sql(
+                        """
+                        select name, id
+                        from unnest(:names::text[]) as name
+                        join customer_order on right(id::text, 8) = right(name, 8)
+                        where length(name) = 8 or id::text = name
+                        """)
+                .param("names", names.toArray(String[]::new))
+                .query((row, _) ->
+                        Map.entry(
+                                row.getString("name"),
+                                new OrderId(row.getObject("id", UUID.class))))
+                .list()
+                .stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Map.Entry::getKey,
+                                Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    /// The status is a literal, so that PostgreSQL can use the partial index. Orders that match a
+    /// text are found first: PostgreSQL would look for them in all orders, oldest first.
+    private static String where(Search search) {
+        var filter =
+                (search.status() == null ? "true" : "status = '" + search.status() + "'")
+                        + (search.placed().start() == null
+                                ? ""
+                                : " and placed_at >= :start::timestamptz")
+                        + (search.placed().end() == null
+                                ? ""
+                                : " and placed_at < :end::timestamptz");
+        if (search.refunded() != null) {
+            filter += " and " + (search.refunded() ? "" : "not ") + IS_REFUNDED;
+        }
+        return search.text() == null
+                ? filter
+                : "id = any(array(select id from customer_order where %s and %s))"
+                        .formatted(filter, matches(search.text()));
+    }
+
+    private static Map<String, @Nullable String> parameters(Search search) {
+        Map<String, @Nullable String> values = new HashMap<>();
+        values.put("text", search.text());
+        values.put("start", Objects.toString(search.placed().start(), null));
+        values.put("end", Objects.toString(search.placed().end(), null));
+        return values;
+    }
+
+    private static String matches(String text) {
+        if (ID.matcher(text).matches()) {
+            return HAS_ID;
+        }
+        return NUMBER.matcher(text).matches() ? HAS_NUMBER : HAS_TEXT;
+    }
+}

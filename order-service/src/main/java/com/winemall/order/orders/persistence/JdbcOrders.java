@@ -1,0 +1,172 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.order.orders.persistence.OrderRows.SELECT;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.Payment;
+import com.winemall.order.orders.Orders;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Orders in PostgreSQL, one statement for a whole batch.
+@Repository
+class JdbcOrders implements Orders {
+
+    private static final String INSERT = OrderRows.PLACED.insert();
+    private static final String UPDATE = OrderRows.CHANGED.update();
+    private static final String UPDATE_WITH_PAYMENTS =
+            "with orders as (" + UPDATE + ") " + PaymentRows.TABLE.upsert();
+
+    private final JdbcClient jdbc;
+
+    JdbcOrders(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public void insert(Collection<Order> orders) {
+        if (!orders.isEmpty()) {
+            jdbc.sql(INSERT).params(OrderRows.PLACED.parameters(orders)).update();
+        }
+    }
+
+    @Override
+    public List<Order> lock(Set<OrderId> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for update")
+                .param("ids", texts(ids, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public List<Order> lockDue(Instant now, int max) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where due_at <= :now
+                                order by due_at
+                                limit :max
+                                for update skip locked
+                                """)
+                .param("now", utc(now))
+                .param("max", max)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    /// Not joined to the orders: a statement that has waited for an order's lock would return the
+    /// payment from before its wait.
+    @Override
+    public List<Payment> lockPayments(Set<OrderId> ids) {
+        return jdbc.sql(
+                        """
+                        select %s
+                        from payment
+                        where order_id = any(:ids::uuid[])
+                        order by order_id
+                        for update
+                        """
+                                .formatted(PaymentRows.COLUMNS))
+                .param("ids", texts(ids, OrderId::value))
+                .query(PaymentRows::payment)
+                .list();
+    }
+
+    @Override
+    public void update(List<Order> orders, List<Payment> payments) {
+        if (orders.isEmpty()) {
+            PaymentRows.TABLE.store(jdbc, payments);
+        } else if (payments.isEmpty()) {
+            jdbc.sql(UPDATE).params(OrderRows.CHANGED.parameters(orders)).update();
+        } else {
+            jdbc.sql(UPDATE_WITH_PAYMENTS)
+                    .params(OrderRows.CHANGED.parameters(orders))
+                    .params(PaymentRows.TABLE.parameters(payments))
+                    .update();
+        }
+    }
+
+    @Override
+    public void rememberTerms(OrderId id, String version) {
+        jdbc.sql(
+                        """
+                        update customer_order
+                        set terms_version = :version
+                        where id = :id and terms_version is null
+                        """)
+                .param("id", id.value())
+                .param("version", version)
+                .update();
+    }
+
+    @Override
+    public List<Order> findAll(Set<OrderId> ids) {
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[])")
+                .param("ids", texts(ids, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public Optional<Order> find(OrderId id) {
+        return jdbc.sql(SELECT + "where id = :id")
+                .param("id", id.value())
+                .query(OrderRows::order)
+                .optional();
+    }
+
+    @Override
+    public List<Order> of(
+            CustomerId customer,
+            @Nullable OrderStatus status,
+            @Nullable OrderId after,
+            long offset,
+            int size) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where customer_id = :customer
+                                  and (:status::text is null or status = :status::text)
+                                  and (:after::uuid is null or id < :after::uuid)
+                                order by id desc
+                                offset :offset
+                                limit :size
+                                """)
+                .param("customer", customer.value())
+                .param("status", status == null ? null : status.name())
+                .param("after", after == null ? null : after.value())
+                .param("offset", offset)
+                .param("size", size)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public long count(CustomerId customer, @Nullable OrderStatus status) {
+        return jdbc.sql(
+                        """
+                        select count(*)
+                        from customer_order
+                        where customer_id = :customer
+                          and (:status::text is null or status = :status::text)
+                        """)
+                .param("customer", customer.value())
+                .param("status", status == null ? null : status.name())
+                .query(Long.class)
+                .single();
+    }
+}

@@ -1,0 +1,123 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.order.orders.persistence.PaymentRows.COLUMNS;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.Payment;
+import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.Payments.UnderWay;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Payments in PostgreSQL, one statement for a whole batch.
+@Repository
+class JdbcPayments implements Payments {
+
+    private final JdbcClient jdbc;
+
+    JdbcPayments(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public boolean rememberReference(Charge charge) {
+        return jdbc.sql(
+"""
+update payment
+set reference = :reference
+where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
+""")
+                        .param("order", charge.orderId().value())
+                        .param("attempt", charge.attempt())
+                        .param("reference", charge.reference())
+                        .update()
+                == 1;
+    }
+
+    @Override
+    public Map<OrderId, Payment> of(Set<OrderId> orders) {
+        return byOrder(
+                jdbc.sql("select " + COLUMNS + " from payment where order_id = any(:ids::uuid[])")
+                        .param("ids", texts(orders, OrderId::value)));
+    }
+
+    @Override
+    public List<Payment> lease(Instant now, Instant until, int max) {
+        return jdbc.sql(
+                        """
+                        update payment
+                        set due_at = :until
+                        from (
+                            select order_id as id
+                            from payment
+                            where due_at <= :now
+                            order by due_at
+                            limit :max
+                            for update skip locked) as due
+                        where payment.order_id = due.id
+                        returning %s
+                        """
+                                .formatted(COLUMNS))
+                .param("now", utc(now))
+                .param("until", utc(until))
+                .param("max", max)
+                .query(PaymentRows::payment)
+                .list();
+    }
+
+    @Override
+    public Map<OrderId, Payment> changed(Instant from, Instant until) {
+        return byOrder(
+                jdbc.sql(
+                                """
+                                select %s
+                                from payment
+                                where updated_at >= :from and updated_at < :until and amount > 0
+                                """
+                                        .formatted(COLUMNS))
+                        .param("from", utc(from))
+                        .param("until", utc(until)));
+    }
+
+    @Override
+    public void askNow(OrderId order, Instant now) {
+        jdbc.sql(
+                        """
+                        update payment
+                        set due_at = :now
+                        where order_id = :order and failures > 0 and due_at > :now
+                        """)
+                .param("order", order.value())
+                .param("now", utc(now))
+                .update();
+    }
+
+    @Override
+    public List<UnderWay> underWay() {
+        return jdbc.sql(
+                        """
+                        select status, count(*) as payments,
+                               count(*) filter (where failures > 0) as unanswered,
+                               min(updated_at) as oldest
+                        from payment
+                        where due_at is not null
+                        group by status
+                        """)
+                .query(new SimplePropertyRowMapper<>(UnderWay.class))
+                .list();
+    }
+
+    private static Map<OrderId, Payment> byOrder(JdbcClient.StatementSpec statement) {
+        return statement.query(PaymentRows::payment).list().stream()
+                .collect(Collectors.toMap(Payment::orderId, payment -> payment));
+    }
+}

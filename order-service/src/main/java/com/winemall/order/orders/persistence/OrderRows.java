@@ -1,0 +1,256 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.SqlTable.column;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.Parcel;
+import com.winemall.order.orders.core.Bill;
+import com.winemall.order.orders.core.DiscountShares;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentHold;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.Order.Cancellation;
+import com.winemall.order.orders.core.Order.Shipment;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.Pickup;
+import com.winemall.starter.jdbc.SqlTable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Orders as rows of `customer_order`.
+final class OrderRows {
+
+    /// `select *` would fail when a newer version adds a column during a rolling update.
+    static final String SELECT =
+            """
+            select placed_by, placed_by_name, id, customer_id, status, reason, lines,
+                   coupon_code, when_out_of_stock, subtotal, discount, delivery_cost,
+                   payment_due_at, position, event_id, wait_until, cancel_reason, cancel_note,
+                   carrier, tracking_number, due_at, saga_version, version, placed_at,
+                   updated_at, traceparent, fulfilment, pickup, terms_version, received_at,
+                   hold, reservation_seconds, delivery_note, address_changed_at, packed_at,
+                   parcels, refunded, cancel_message, withdrawn_numbers
+            from customer_order
+            """;
+
+    /// Lines of older orders lack the newer fields.
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                    .build();
+
+    static final SqlTable<Order> PLACED =
+            new SqlTable<>(
+                    "customer_order",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Order::id),
+                            column("customer_id", "uuid", Order::customerId),
+                            column("status", "text", Order::status),
+                            column("lines", "jsonb", it -> json(it.lines())),
+                            column("coupon_code", "text", it -> it.checkout().couponCode()),
+                            column("when_out_of_stock", "text", Order::whenOutOfStock),
+                            column(
+                                    "placed_by",
+                                    "uuid",
+                                    it -> convert(it.checkout().placedBy(), Order.Staff::id)),
+                            column(
+                                    "placed_by_name",
+                                    "text",
+                                    it -> convert(it.checkout().placedBy(), Order.Staff::name)),
+                            column("event_id", "uuid", Order::eventId),
+                            column("wait_until", "timestamptz", Order::waitUntil),
+                            column(
+                                    "reservation_seconds",
+                                    "bigint",
+                                    it -> convert(it.reservationWindow(), Duration::toSeconds)),
+                            column("due_at", "timestamptz", Order::dueAt),
+                            column("version", "bigint", Order::version),
+                            column("placed_at", "timestamptz", Order::placedAt),
+                            column("updated_at", "timestamptz", Order::updatedAt),
+                            column("traceparent", "text", it -> it.checkout().traceparent()),
+                            column("fulfilment", "jsonb", OrderRows::fulfilmentJson),
+                            column("delivery_note", "text", OrderRows::note),
+                            column("terms_version", "text", it -> it.checkout().termsVersion())));
+
+    static final SqlTable<Order> CHANGED =
+            new SqlTable<>(
+                    "customer_order",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Order::id),
+                            column("status", "text", Order::status),
+                            column("reason", "text", Order::reason),
+                            column("lines", "jsonb", it -> json(it.lines())),
+                            column("subtotal", "bigint", it -> it.bill().subtotal()),
+                            column("discount", "bigint", it -> it.bill().discount()),
+                            column("delivery_cost", "bigint", it -> it.bill().deliveryCost()),
+                            column("total", "bigint", Order::total),
+                            column("payment_due_at", "timestamptz", Order::paymentDueAt),
+                            column("position", "integer", Order::position),
+                            column(
+                                    "cancel_reason",
+                                    "text",
+                                    it -> convert(it.cancellation(), Cancellation::reason)),
+                            column(
+                                    "cancel_note",
+                                    "text",
+                                    it -> convert(it.cancellation(), Cancellation::note)),
+                            column(
+                                    "cancel_message",
+                                    "text",
+                                    it -> convert(it.cancellation(), Cancellation::message)),
+                            column(
+                                    "carrier",
+                                    "text",
+                                    it -> convert(it.shipment(), Shipment::carrier)),
+                            column(
+                                    "tracking_number",
+                                    "text",
+                                    it -> convert(it.shipment(), Shipment::trackingNumber)),
+                            column(
+                                    "parcels",
+                                    "jsonb",
+                                    it -> json(convert(it.shipment(), Shipment::parcels))),
+                            column(
+                                    "withdrawn_numbers",
+                                    "jsonb",
+                                    it ->
+                                            it.withdrawnNumbers().isEmpty()
+                                                    ? null
+                                                    : json(it.withdrawnNumbers())),
+                            column("fulfilment", "jsonb", OrderRows::fulfilmentJson),
+                            column("delivery_note", "text", OrderRows::note),
+                            column("address_changed_at", "timestamptz", Order::addressChangedAt),
+                            column("packed_at", "timestamptz", Order::packedAt),
+                            column("refunded", "boolean", Order::isRefunded),
+                            column("pickup", "jsonb", it -> json(it.pickup())),
+                            column("received_at", "timestamptz", Order::receivedAt),
+                            column("hold", "text", Order::hold),
+                            column("due_at", "timestamptz", Order::dueAt),
+                            column("saga_version", "bigint", Order::sagaVersion),
+                            column("version", "bigint", Order::version),
+                            column("updated_at", "timestamptz", Order::updatedAt)));
+
+    private OrderRows() {}
+
+    static Order order(ResultSet row, int number) throws SQLException {
+        var bill =
+                new Bill(
+                        lines(row),
+                        row.getLong("subtotal"),
+                        row.getLong("discount"),
+                        row.getLong("delivery_cost"));
+        return new Order(placement(row), bill, progress(row), handover(row));
+    }
+
+    private static Order.Placement placement(ResultSet row) throws SQLException {
+        return new Order.Placement(
+                new OrderId(row.getObject("id", UUID.class)),
+                new CustomerId(row.getObject("customer_id", UUID.class)),
+                WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
+                convert(row.getObject("event_id", UUID.class), EventId::new),
+                new Order.Checkout(
+                        convert(row.getString("coupon_code"), CouponCode::new),
+                        row.getString("terms_version"),
+                        row.getString("traceparent"),
+                        placedBy(row)),
+                instant(row, "placed_at"),
+                instant(row, "wait_until"),
+                convert(row.getObject("reservation_seconds", Long.class), Duration::ofSeconds));
+    }
+
+    private static Order.@Nullable Staff placedBy(ResultSet row) throws SQLException {
+        var id = row.getObject("placed_by", UUID.class);
+        return id == null
+                ? null
+                : new Order.Staff(new CustomerId(id), row.getString("placed_by_name"));
+    }
+
+    private static Order.Progress progress(ResultSet row) throws SQLException {
+        var cancelReason = convert(row.getString("cancel_reason"), CancelReason::valueOf);
+        return new Order.Progress(
+                OrderStatus.valueOf(row.getString("status")),
+                convert(row.getString("reason"), CancelReason::valueOf),
+                row.getObject("position", Integer.class),
+                instantOrNull(row, "payment_due_at"),
+                cancelReason == null
+                        ? null
+                        : new Cancellation(
+                                cancelReason,
+                                row.getString("cancel_note"),
+                                row.getString("cancel_message")),
+                instantOrNull(row, "due_at"),
+                row.getLong("saga_version"),
+                row.getLong("version"),
+                instant(row, "updated_at"));
+    }
+
+    private static Order.Handover handover(ResultSet row) throws SQLException {
+        var note = row.getString("delivery_note");
+        var withdrawn = row.getString("withdrawn_numbers");
+        return new Order.Handover(
+                convert(
+                        row.getString("fulfilment"),
+                        it -> JSON.readValue(it, Fulfilment.class).withNote(note)),
+                shipment(row),
+                withdrawn == null ? List.of() : List.of(JSON.readValue(withdrawn, String[].class)),
+                convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class)),
+                instantOrNull(row, "received_at"),
+                convert(row.getString("hold"), FulfilmentHold::valueOf),
+                instantOrNull(row, "address_changed_at"),
+                instantOrNull(row, "packed_at"),
+                row.getBoolean("refunded"));
+    }
+
+    /// The version before corrects a shipment without its `parcels`, which are then outdated.
+    private static @Nullable Shipment shipment(ResultSet row) throws SQLException {
+        var carrier = row.getString("carrier");
+        if (carrier == null) {
+            return null;
+        }
+        var first = row.getString("tracking_number");
+        var parcels = convert(row.getString("parcels"), it -> JSON.readValue(it, Parcel[].class));
+        return parcels != null && parcels[0].trackingNumber().equals(first)
+                ? new Shipment(carrier, List.of(parcels))
+                : new Shipment(carrier, first);
+    }
+
+    private static @Nullable String fulfilmentJson(Order order) {
+        return json(convert(order.fulfilment(), it -> it.withNote(null)));
+    }
+
+    private static @Nullable String note(Order order) {
+        return convert(order.fulfilment(), Fulfilment::note);
+    }
+
+    private static @Nullable String json(@Nullable Object value) {
+        return convert(value, JSON::writeValueAsString);
+    }
+
+    private static List<LineItem> lines(ResultSet row) throws SQLException {
+        var lines = List.of(JSON.readValue(row.getString("lines"), LineItem[].class));
+        long shared = lines.stream().mapToLong(LineItem::discount).sum();
+        return DiscountShares.add(lines, row.getLong("discount") - shared);
+    }
+
+    private static <S, T> @Nullable T convert(
+            @Nullable S value, Function<S, @Nullable T> conversion) {
+        return value == null ? null : conversion.apply(value);
+    }
+}

@@ -1,0 +1,62 @@
+package com.winemall.order.orders.persistence;
+
+import com.winemall.starter.audit.Invariant;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Compares orders with their payments. Both change in one transaction, so these checks need no
+/// grace period.
+@Configuration(proxyBeanMethods = false)
+class PaymentInvariants {
+
+    @Bean
+    Invariant paidOrdersHaveTheirMoney() {
+        return new Invariant(
+                "every paid order has a captured payment",
+                """
+                select customer_order.id || ' is ' || customer_order.status || ', its payment '
+                       || coalesce(payment.status, 'missing')
+                from customer_order
+                left join payment on order_id = customer_order.id
+                where customer_order.status in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')
+                  and payment.status is distinct from 'CAPTURED'
+                """);
+    }
+
+    @Bean
+    Invariant moneyHasAnOrderThatKeepsIt() {
+        return new Invariant(
+                "the status of each payment matches the status of its order",
+                """
+                select order_id || ' is ' || customer_order.status || ', its payment '
+                       || payment.status
+                from payment
+                join customer_order on customer_order.id = order_id
+                where not case payment.status
+                    when 'AUTHORIZING' then customer_order.status = 'PAYING'
+                    when 'AUTHORIZED'  then customer_order.status = 'PAYING'
+                    when 'CAPTURING'   then customer_order.status = 'PAYING'
+                    when 'CAPTURED'
+                        then customer_order.status
+                            in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')
+                    when 'FAILED'      then customer_order.status = 'NOTPAYED'
+                    else customer_order.status in ('TIMEOUT', 'CANCELLED')
+                end
+                """);
+    }
+
+    @Bean
+    Invariant ordersBeingPaidHaveAPaymentUnderWay() {
+        return new Invariant(
+                "every order that is PAYING has a payment under way",
+                """
+                select customer_order.id || ', its payment '
+                       || coalesce(payment.status, 'missing')
+                from customer_order
+                left join payment on order_id = customer_order.id
+                where customer_order.status = 'PAYING'
+                  and coalesce(payment.status, 'missing')
+                      not in ('AUTHORIZING', 'AUTHORIZED', 'CAPTURING')
+                """);
+    }
+}

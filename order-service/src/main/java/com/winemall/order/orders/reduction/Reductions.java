@@ -1,0 +1,93 @@
+package com.winemall.order.orders.reduction;
+
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.jdbc.SqlTable.column;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Reduction;
+import com.winemall.order.orders.core.ReductionId;
+import com.winemall.order.orders.OrderTable;
+import com.winemall.starter.jdbc.SqlTable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The table `order_reduction`.
+@Repository
+class Reductions implements OrderTable<Reduction> {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private static final SqlTable<Reduction> TABLE =
+            new SqlTable<>(
+                    "order_reduction",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Reduction::id),
+                            column("order_id", "uuid", Reduction::orderId),
+                            column("order_version", "bigint", Reduction::orderVersion),
+                            column("removed", "jsonb", it -> JSON.writeValueAsString(it.removed())),
+                            column("amount", "bigint", Reduction::amount),
+                            column("retained", "bigint", Reduction::retained),
+                            column("reason", "text", Reduction::reason),
+                            column("message", "text", Reduction::message),
+                            column("requested_at", "timestamptz", Reduction::requestedAt),
+                            column("stock_settled_at", "timestamptz", Reduction::stockSettledAt),
+                            column("due_at", "timestamptz", Reduction::dueAt)));
+
+    private final JdbcClient jdbc;
+
+    Reductions(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<Reduction> of(Set<OrderId> orders) {
+        return jdbc.sql(
+                        "select %s from order_reduction where order_id = any(:ids::uuid[]) order by id"
+                                .formatted(TABLE.names()))
+                .param("ids", texts(orders, OrderId::value))
+                .query(Reductions::reduction)
+                .list();
+    }
+
+    @Override
+    public void store(List<Reduction> rows) {
+        TABLE.store(jdbc, rows);
+    }
+
+    /// The orders of reductions that are due.
+    Set<OrderId> dueOrders(Instant now, int max) {
+        return jdbc.sql(
+                        "select order_id from order_reduction where due_at <= :now order by due_at limit :max")
+                .param("now", utc(now))
+                .param("max", max)
+                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .set();
+    }
+
+    private static Reduction reduction(ResultSet row, int number) throws SQLException {
+        return new Reduction(
+                new ReductionId(row.getObject("id", UUID.class)),
+                new OrderId(row.getObject("order_id", UUID.class)),
+                row.getLong("order_version"),
+                List.of(JSON.readValue(row.getString("removed"), LineItem[].class)),
+                row.getLong("amount"),
+                row.getLong("retained"),
+                row.getString("reason"),
+                row.getString("message"),
+                instant(row, "requested_at"),
+                instantOrNull(row, "stock_settled_at"),
+                instantOrNull(row, "due_at"));
+    }
+}

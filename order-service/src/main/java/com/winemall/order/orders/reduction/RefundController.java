@@ -1,0 +1,209 @@
+package com.winemall.order.orders.reduction;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.ReduceOrder;
+import com.winemall.order.orders.core.ReduceOrder.Outcome;
+import com.winemall.order.orders.core.Reduction;
+import com.winemall.order.orders.core.Refund;
+import com.winemall.order.orders.core.RefundState;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.Refunds;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/orders/{id}/refunds")
+class RefundController {
+
+    private static final Problem NOT_REFUNDABLE =
+            new Problem("NOT_REFUNDABLE", 409, "The order cannot be refunded");
+    private static final Problem REFUND_TOO_LARGE =
+            new Problem("REFUND_TOO_LARGE", 422, "The refund is more than what is left");
+
+    private final OrderBatches batches;
+    private final Reductions reductions;
+    private final Refunds refunds;
+    private final Orders orders;
+    private final Idempotency idempotency;
+
+    RefundController(
+            OrderBatches batches,
+            Reductions reductions,
+            Refunds refunds,
+            Orders orders,
+            Idempotency idempotency) {
+        this.batches = batches;
+        this.reductions = reductions;
+        this.refunds = refunds;
+        this.orders = orders;
+        this.idempotency = idempotency;
+    }
+
+    @Operation(summary = "Refund bottles or an amount")
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = RefundView.class)))
+    ResponseEntity<?> refund(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewRefund body) {
+        if (body.lines() == null && body.amount() == null) {
+            throw ProblemException.invalid("amount", "or lines are needed");
+        }
+        return idempotency.once(caller, request, body, () -> refund(id, body));
+    }
+
+    private ResponseEntity<?> refund(UUID id, NewRefund body) {
+        var wanted =
+                new ReduceOrder(
+                        RequestedLine.toOrderLines(body.lines()),
+                        body.amount(),
+                        body.reason().strip(),
+                        body.message() == null || body.message().isBlank() ? null : body.message(),
+                        body.restock());
+        var outcome = batches.change(new OrderId(id), it -> it.reductions().refund(wanted));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
+            case Outcome.Reduced(_, var reduction) ->
+                    ResponseEntity.created(URI.create("/api/orders/" + id + "/refunds"))
+                            .body(RefundView.requested(reduction));
+            case Outcome.NotPossible(var order, var detail) ->
+                    throw OrderProblem.refused(NOT_REFUNDABLE, detail, order);
+            case Outcome.TooMuch(var detail) ->
+                    throw new ProblemException(REFUND_TOO_LARGE, detail);
+
+            case Outcome.Settled(var order) ->
+                    throw new IllegalStateException(order.id() + " was refunded without a refund");
+        };
+    }
+
+    /// The refunds of an order, for its customer and for staff.
+    ///
+    /// @param all also the refund of what was left when the order ended
+    @Operation(summary = "List the refunds of an order")
+    @GetMapping
+    List<RefundView> refunds(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(defaultValue = "false") boolean all) {
+        var order =
+                orders.find(new OrderId(id))
+                        .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
+                        .orElseThrow(() -> OrderProblem.notFound(id));
+        var reduced =
+                reductions.of(Set.of(order.id())).stream()
+                        .collect(Collectors.toMap(it -> it.id().value(), it -> it));
+        return refunds.of(Set.of(order.id())).stream()
+                .filter(refund -> all || reduced.containsKey(refund.id()))
+                .map(refund -> RefundView.of(refund, reduced.get(refund.id()), caller))
+                .toList();
+    }
+
+    /// @param amount in minor units; without it, what the lines cost
+    /// @param reason for colleagues
+    /// @param message for the customer, on the order's page and in the mail
+    record NewRefund(
+            @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
+                    List<@NotNull @Valid RequestedLine> lines,
+            @Nullable @Min(1) Long amount,
+            @NotBlank @Size(max = 500) String reason,
+            @Nullable @Size(max = 500) String message,
+            @NotNull Boolean restock) {}
+
+    /// @param amount in minor units
+    /// @param state why it is PENDING, or how it was REFUNDED
+    /// @param settlement how staff paid it
+    /// @param reason only for staff
+    record RefundView(
+            UUID id,
+            long amount,
+            Status status,
+            RefundState state,
+            @Nullable String settlement,
+            @Nullable String reason,
+            @Nullable String message,
+            List<LineView> lines,
+            Instant requestedAt,
+            @Nullable Instant refundedAt) {
+
+        /// Bottles that had cost nothing need no refund.
+        static RefundView requested(Reduction reduction) {
+            boolean isFree = reduction.amount() == 0;
+            return new RefundView(
+                    reduction.id().value(),
+                    reduction.amount(),
+                    isFree ? Status.REFUNDED : Status.PENDING,
+                    isFree ? RefundState.REFUNDED : RefundState.REQUESTED,
+                    null,
+                    reduction.reason(),
+                    reduction.message(),
+                    linesOf(reduction),
+                    reduction.requestedAt(),
+                    null);
+        }
+
+        /// @param reduction null if it is the refund of an order that has ended
+        static RefundView of(Refund refund, @Nullable Reduction reduction, Caller reader) {
+            boolean isPaid = refund.state().isPaid();
+            return new RefundView(
+                    refund.id(),
+                    refund.amount(),
+                    isPaid ? Status.REFUNDED : Status.PENDING,
+                    refund.state(),
+                    refund.settlement(),
+                    reduction != null && reader.isStaff() ? reduction.reason() : null,
+                    reduction == null ? null : reduction.message(),
+                    reduction == null ? List.of() : linesOf(reduction),
+                    refund.requestedAt(),
+                    isPaid ? refund.since() : null);
+        }
+
+        private static List<LineView> linesOf(Reduction reduction) {
+            return reduction.removed().stream()
+                    .map(line -> new LineView(line.productId(), line.name(), line.quantity()))
+                    .toList();
+        }
+
+        enum Status {
+            /// The customer does not have the money yet.
+            PENDING,
+            REFUNDED
+        }
+
+        @Schema(name = "RefundLine")
+        record LineView(ProductId productId, @Nullable String name, int quantity) {}
+    }
+}

@@ -1,0 +1,5 @@
+/// Parts of orders that are cancelled or refunded while the order goes on with the rest.
+@NullMarked
+package com.winemall.order.orders.reduction;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,104 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.shop.Members;
+import com.winemall.order.orders.Orders;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.AgeCheck;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import java.net.URI;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Staff read the orders of one customer, and place one for a customer who calls.
+@RestController
+@RequestMapping("/api/customers/{id}/orders")
+class CustomerOrderController {
+
+    private final NewOrders newOrders;
+    private final Orders orders;
+    private final Members members;
+    private final AgeCheck age;
+
+    CustomerOrderController(NewOrders newOrders, Orders orders, Members members, AgeCheck age) {
+        this.newOrders = newOrders;
+        this.orders = orders;
+        this.members = members;
+        this.age = age;
+    }
+
+    /// Newest first.
+    @Operation(summary = "List a customer's orders")
+    @GetMapping
+    PageOf<OrderView> list(@PathVariable UUID id, @Valid Paging paging) {
+        var customer = new CustomerId(id);
+        var after = paging.after() == null ? null : new OrderId(paging.after());
+        var page = orders.of(customer, null, after, paging.offset(), paging.size());
+        return PageOf.of(page, paging, () -> orders.count(customer, null)).map(OrderView::forStaff);
+    }
+
+    /// The order only sets wine aside. The customer gets a mail, and accepts the terms by paying.
+    @Operation(summary = "Place an order for a customer who calls")
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "202",
+            content = @Content(schema = @Schema(implementation = OrderView.class)))
+    ResponseEntity<?> place(
+            Caller staff,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewOrder body) {
+        body.requireOneLineToReserve();
+        if (body.termsVersion() != null) {
+            throw ProblemException.invalid(
+                    "termsVersion", "must be absent: the customer accepts the terms when paying");
+        }
+        var customer = new CustomerId(id);
+        requireMayOrder(customer, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var order = newOrders.of(body, customer, new Order.Staff(staff.id(), staff.name()));
+        var accepted =
+                ResponseEntity.accepted()
+                        .location(URI.create("/api/orders/" + order.id()))
+                        .body(OrderView.forStaff(order));
+        var earlier = newOrders.placeOnce(staff, request, body, order, accepted);
+        return earlier == null ? accepted : earlier;
+    }
+
+    /// Staff cannot vouch for a caller's age: only the agency's check counts.
+    private void requireMayOrder(CustomerId customer, String authorization) {
+        var member =
+                members.withIds(List.of(customer), authorization).stream()
+                        .findAny()
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        OrderProblem.CUSTOMER_NOT_FOUND,
+                                        "There is no customer " + customer));
+        if (!member.emailConfirmed()) {
+            throw new ProblemException(
+                    CommonProblem.EMAIL_NOT_CONFIRMED,
+                    "The link to pay is sent by mail: the customer has to confirm the address first");
+        }
+        age.requireForOrdering(member.adult(), "The customer has to pass the age check first");
+    }
+}

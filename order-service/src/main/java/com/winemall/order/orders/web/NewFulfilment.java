@@ -1,0 +1,102 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.order.orders.PostalCodes;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentSettings;
+import com.winemall.order.orders.core.StoreId;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.text.Normalizer;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// How a new order is to reach its customer.
+///
+/// @param note to the courier
+public record NewFulfilment(
+        @NotNull Fulfilment.Type type,
+        @Nullable UUID storeId,
+        @Nullable @Valid Address address,
+        @Nullable @Size(max = NewFulfilment.NOTE_MAX) String note) {
+
+    public static final int NOTE_MAX = 200;
+
+    /// @param path of this object in the request's body, with a dot at its end if there is one
+    /// @param home the shop's country
+    /// @throws ProblemException if it is incomplete, the shop does not offer it, or has no such
+    ///   store
+    public Fulfilment resolve(FulfilmentSettings settings, String home, String path) {
+        if ((type == Fulfilment.Type.DELIVERY) != (address != null)) {
+            throw ProblemException.invalid(
+                    path + "address", "must be given for DELIVERY, and only then");
+        }
+        if (type == Fulfilment.Type.DELIVERY && storeId != null) {
+            throw ProblemException.invalid(path + "storeId", "must be absent for DELIVERY");
+        }
+        if (type == Fulfilment.Type.PICKUP && note != null) {
+            throw ProblemException.invalid(path + "note", "must be absent for PICKUP");
+        }
+        if (!settings.offers(type)) {
+            throw new ProblemException(
+                    OrderProblem.FULFILMENT_NOT_POSSIBLE,
+                    switch (type) {
+                        case PICKUP -> "Orders cannot be collected here: choose DELIVERY";
+                        case DELIVERY -> "This shop does not deliver: choose PICKUP in a store";
+                    });
+        }
+        if (address != null) {
+            return address.delivery(note, home, path);
+        }
+        return settings.store(storeId == null ? null : new StoreId(storeId))
+                .map(store -> Fulfilment.pickup(store.id()))
+                .orElseThrow(() -> unknownStore(path + "storeId"));
+    }
+
+    public static ProblemException unknownStore(String field) {
+        return ProblemException.invalid(field, "must be the id of a store in GET /api/stores");
+    }
+
+    /// @param postalCode needed where the country has them
+    /// @param country the shop's if absent
+    @Schema(name = "NewAddress")
+    public record Address(
+            @NotBlank @Size(max = 100) String recipient,
+            @NotBlank @Size(max = 40) String phone,
+            @Nullable @Size(max = 20) String postalCode,
+            @NotBlank @Size(max = 200) String line1,
+            @Nullable @Size(max = 200) String line2,
+            @Nullable @Pattern(regexp = "[A-Z]{2}", message = "must be two capital letters: KR")
+                    String country) {
+
+        /// @throws ProblemException if the post code is missing
+        public Fulfilment delivery(@Nullable String note, String home, String path) {
+            var to = country == null ? home : country;
+            var code = normal(postalCode == null ? "" : postalCode);
+            if (code.isEmpty() && PostalCodes.areNeededIn(to)) {
+                throw ProblemException.invalid(path + "address.postalCode", "must not be blank");
+            }
+            var address =
+                    new Fulfilment.Address(
+                            normal(recipient),
+                            normal(phone),
+                            code,
+                            normal(line1),
+                            unlessBlank(line2),
+                            to);
+            return Fulfilment.delivery(address).withNote(unlessBlank(note));
+        }
+
+        private static @Nullable String unlessBlank(@Nullable String text) {
+            return text == null || text.isBlank() ? null : normal(text);
+        }
+
+        private static String normal(String text) {
+            return Normalizer.normalize(text.strip(), Normalizer.Form.NFC);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.PlaceOrder;
+import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.messaging.MessageTracing;
+import com.winemall.starter.web.Caller;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Clock;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/// Turns the body of a request into an order and places it, for a customer or for staff.
+@Component
+class NewOrders {
+
+    private final PlaceOrderHandler placing;
+    private final Idempotency idempotency;
+    private final MessageTracing tracing;
+    private final OrderSettings settings;
+    private final ConsumerLaw law;
+    private final FreshIds ids;
+    private final Clock clock;
+
+    NewOrders(
+            PlaceOrderHandler placing,
+            Idempotency idempotency,
+            MessageTracing tracing,
+            OrderSettings settings,
+            ConsumerLaw law,
+            FreshIds ids,
+            Clock clock) {
+        this.placing = placing;
+        this.idempotency = idempotency;
+        this.tracing = tracing;
+        this.settings = settings;
+        this.law = law;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// @param placedBy null if the customer orders
+    /// @throws ProblemException if the shop does not offer its fulfilment
+    Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
+        var coupon = body.couponCode() == null ? null : new CouponCode(body.couponCode());
+        var wanted = body.fulfilment();
+        return Order.placed(
+                new OrderId(ids.next()),
+                customer,
+                body.lines().stream().map(NewOrder.Line::item).toList(),
+                Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
+                new Order.Checkout(
+                        coupon, body.termsVersion(), tracing.sampledTraceparent(), placedBy),
+                wanted == null
+                        ? null
+                        : wanted.resolve(settings.fulfilment(), law.country(), "fulfilment."),
+                settings.times(),
+                clock.instant());
+    }
+
+    /// Places the order, unless a request with the same idempotency key has placed one.
+    ///
+    /// @param accepted the answer to store for a repeated request
+    /// @return the stored answer if this is a repeated request; null if the order was placed
+    /// @throws ProblemException if the order is refused
+    @Nullable ResponseEntity<?> placeOnce(
+            Caller caller,
+            HttpServletRequest request,
+            NewOrder body,
+            Order order,
+            ResponseEntity<OrderView> accepted) {
+        var key = idempotency.keyOf(caller, request);
+        var answer =
+                key == null
+                        ? null
+                        : idempotency.stored(key, idempotency.fingerprint(request, body), accepted);
+        return switch (placing.handle(new PlaceOrder(order, answer))) {
+            case PlaceOrder.Outcome.Placed _ -> null;
+            case PlaceOrder.Outcome.Repeated(var earlier) ->
+                    idempotency.replay(earlier, idempotency.fingerprint(request, body));
+            case PlaceOrder.Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
+        };
+    }
+}

@@ -1,0 +1,81 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.PlaceOrder;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import java.util.Map;
+import java.util.UUID;
+
+public interface OrderProblem {
+
+    Problem ORDER_NOT_FOUND = new Problem("ORDER_NOT_FOUND", 404, "Order not found");
+    Problem CUSTOMER_NOT_FOUND = new Problem("CUSTOMER_NOT_FOUND", 404, "Customer not found");
+    Problem NOT_CANCELLABLE = new Problem("NOT_CANCELLABLE", 409, "The order cannot be cancelled");
+    Problem PAYMENT_DECLINED = new Problem("PAYMENT_DECLINED", 402, "The payment was declined");
+    Problem PAYMENT_ACTION_REQUIRED =
+            new Problem("PAYMENT_ACTION_REQUIRED", 402, "The payment needs one more step");
+    Problem NOT_PAYABLE = new Problem("NOT_PAYABLE", 409, "The order cannot be paid");
+    Problem PAYMENT_WINDOW_CLOSED =
+            new Problem("PAYMENT_WINDOW_CLOSED", 410, "The payment deadline has passed");
+    Problem PAYMENT_UNAVAILABLE =
+            new Problem("PAYMENT_UNAVAILABLE", 503, "Payments are unavailable");
+    Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
+    Problem RESERVATION_LIMIT_REACHED =
+            new Problem("RESERVATION_LIMIT_REACHED", 409, "Too many bottles are reserved");
+    Problem FULFILMENT_NOT_POSSIBLE =
+            new Problem(
+                    "FULFILMENT_NOT_POSSIBLE", 409, "The order cannot reach its customer this way");
+    Problem FULFILMENT_MISSING =
+            new Problem("FULFILMENT_MISSING", 409, "The order has no address yet");
+    Problem ORDER_ON_HOLD = new Problem("ORDER_ON_HOLD", 409, "The order must not be sent");
+    Problem ORDER_PACKED = new Problem("ORDER_PACKED", 409, "The order is packed already");
+    Problem ADDRESS_CHANGED = new Problem("ADDRESS_CHANGED", 409, "The address was changed");
+    Problem WRONG_CODE = new Problem("WRONG_CODE", 422, "The code is wrong");
+    Problem WRONG_STATUS =
+            new Problem("WRONG_STATUS", 409, "The order's status does not allow this");
+    Problem UNPAID_LIMIT_REACHED =
+            new Problem("UNPAID_LIMIT_REACHED", 409, "Too many bottles are not paid");
+    Problem ORDERING_PAUSED = new Problem("ORDERING_PAUSED", 409, "Orders are paused");
+    Problem OTHERS_WAIT = new Problem("OTHERS_WAIT", 409, "Other customers wait for this wine");
+    Problem EXTENSION_LIMIT_REACHED =
+            new Problem("EXTENSION_LIMIT_REACHED", 409, "The deadline cannot be moved again");
+
+    static ProblemException notFound(UUID id) {
+        return new ProblemException(ORDER_NOT_FOUND, "There is no order " + id);
+    }
+
+    static ProblemException of(PlaceOrder.Outcome.Refusal refusal) {
+        return switch (refusal) {
+            case PlaceOrder.Outcome.TooManyReserved(int reserved, int max) ->
+                    new ProblemException(
+                            RESERVATION_LIMIT_REACHED,
+                            "A customer can reserve %d bottles of a wine, and you have reserved %d"
+                                    .formatted(max, reserved),
+                            Map.of("max", max, "reserved", reserved));
+            case PlaceOrder.Outcome.Closed(var closure) -> closure.refusal();
+            case PlaceOrder.Outcome.InProgress _ -> Idempotency.inProgress();
+            case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
+                    new ProblemException(
+                            UNPAID_LIMIT_REACHED,
+                            "At most %d bottles can be ordered and unpaid; you have %d. Pay or cancel an order first"
+                                    .formatted(limit, bottles),
+                            Map.of("unpaid", bottles, "limit", limit));
+            case PlaceOrder.Outcome.Paused(var until) ->
+                    new ProblemException(
+                            ORDERING_PAUSED,
+                            "Too many of your orders were not paid. You can order again at "
+                                    + until,
+                            Map.of("until", until));
+        };
+    }
+
+    static ProblemException wrongStatus(Order order) {
+        return refused(WRONG_STATUS, "The order is " + order.status(), order);
+    }
+
+    static ProblemException refused(Problem problem, String detail, Order order) {
+        return new ProblemException(problem, detail, Map.of("orderStatus", order.status()));
+    }
+}

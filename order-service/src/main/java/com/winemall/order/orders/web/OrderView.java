@@ -1,0 +1,166 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.Parcel;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentHold;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.Pickup;
+import com.winemall.order.orders.core.StoreId;
+import com.winemall.starter.web.Caller;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// An order in answers. Amounts are in minor units.
+///
+/// @param termsVersion of the merchant's terms that the customer was shown
+/// @param placedBy the member of staff who placed it at the customer's request
+/// @param pickupCode for the customer of an order that is READY. Staff ask the customer for it.
+/// @param hold why it is not sent or handed over
+/// @param addressChangedAt when address or note were last changed after the payment
+/// @param packedAt from then on the address is final
+/// @param refunded true if it was refunded in full after it had left the shop; else absent
+/// @param cancellationMessage what staff wrote for the customer when they cancelled it
+/// @param cancellationNote what they wrote for colleagues; in answers to staff only
+/// @param customerId in answers to staff only
+public record OrderView(
+        OrderId id,
+        OrderStatus status,
+        @Nullable CancelReason reason,
+        List<LineView> lines,
+        @Nullable CouponCode couponCode,
+        long subtotal,
+        long discount,
+        long deliveryCost,
+        long total,
+        @Nullable Instant paymentDueAt,
+        @Nullable Integer position,
+        @Nullable EventId eventId,
+        @Nullable ShipmentView shipment,
+        @Nullable Fulfilment fulfilment,
+        @Nullable PickupView pickup,
+        @Nullable String pickupCode,
+        @Nullable String termsVersion,
+        @Nullable String placedBy,
+        @Nullable FulfilmentHold hold,
+        @Nullable Instant addressChangedAt,
+        @Nullable Instant packedAt,
+        @Nullable Boolean refunded,
+        @Nullable String cancellationMessage,
+        @Nullable String cancellationNote,
+        Instant placedAt,
+        Instant updatedAt,
+        @Nullable CustomerId customerId) {
+
+    public static OrderView of(Order order) {
+        return view(order, false);
+    }
+
+    /// Customers see the pick-up code of their own order; staff see the customer's id instead.
+    public static OrderView of(Order order, Caller caller) {
+        return order.customerId().equals(caller.id()) ? of(order) : forStaff(order);
+    }
+
+    public static OrderView forStaff(Order order) {
+        return view(order, true);
+    }
+
+    private static OrderView view(Order order, boolean forStaff) {
+        var byStaff = order.reason() == CancelReason.OPERATOR ? order.cancellation() : null;
+        var placedBy = order.checkout().placedBy();
+        return new OrderView(
+                order.id(),
+                order.status(),
+                order.reason(),
+                order.linesLeft().stream().map(LineView::of).toList(),
+                order.checkout().couponCode(),
+                order.bill().subtotal(),
+                order.bill().discount(),
+                order.bill().deliveryCost(),
+                order.total(),
+                order.paymentDueAt(),
+                order.position(),
+                order.eventId(),
+                ShipmentView.of(order.shipment()),
+                order.fulfilment(),
+                PickupView.of(order.pickup()),
+                !forStaff && order.status() == OrderStatus.READY && order.pickup() != null
+                        ? order.pickup().code()
+                        : null,
+                order.checkout().termsVersion(),
+                placedBy == null ? null : placedBy.name(),
+                order.hold(),
+                order.addressChangedAt(),
+                order.packedAt(),
+                order.isRefunded() ? true : null,
+                byStaff == null ? null : byStaff.message(),
+                byStaff == null || !forStaff ? null : byStaff.note(),
+                order.placedAt(),
+                order.updatedAt(),
+                forStaff ? order.customerId() : null);
+    }
+
+    /// @param trackingNumber of the first parcel
+    @Schema(name = "Shipment")
+    public record ShipmentView(String carrier, String trackingNumber, List<Parcel> parcels) {
+
+        static @Nullable ShipmentView of(Order.@Nullable Shipment shipment) {
+            return shipment == null
+                    ? null
+                    : new ShipmentView(
+                            shipment.carrier(), shipment.trackingNumber(), shipment.parcels());
+        }
+    }
+
+    /// @param handedOverBy the member of staff who checked the customer's identity document
+    public record PickupView(
+            StoreId storeId,
+            Instant collectBy,
+            @Nullable Instant collectedAt,
+            @Nullable String handedOverBy) {
+
+        static @Nullable PickupView of(@Nullable Pickup pickup) {
+            if (pickup == null) {
+                return null;
+            }
+            var collection = pickup.collection();
+            return new PickupView(
+                    pickup.storeId(),
+                    pickup.collectBy(),
+                    collection == null ? null : collection.at(),
+                    collection == null ? null : collection.staffName());
+        }
+    }
+
+    /// @param discount the line's share of the order's discount
+    /// @param shownPrice of one unit, if it was lower than the unit price when the customer ordered
+    public record LineView(
+            ProductId productId,
+            @Nullable String name,
+            long unitPrice,
+            int quantity,
+            long amount,
+            long discount,
+            @Nullable Long shownPrice) {
+
+        static LineView of(LineItem line) {
+            return new LineView(
+                    line.productId(),
+                    line.name(),
+                    line.unitPrice(),
+                    line.quantity(),
+                    line.amount(),
+                    line.discount(),
+                    line.hasRisen() ? line.shownPrice() : null);
+        }
+    }
+}

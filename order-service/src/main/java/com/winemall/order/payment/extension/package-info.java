@@ -1,5 +1,0 @@
-/// More time to pay an order, while no other customer waits for its wine.
-@NullMarked
-package com.winemall.order.payment.extension;
-
-import org.jspecify.annotations.NullMarked;

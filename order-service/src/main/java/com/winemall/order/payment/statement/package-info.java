@@ -1,5 +1,0 @@
-/// The money that came and went in a period, for the accounts.
-@NullMarked
-package com.winemall.order.payment.statement;
-
-import org.jspecify.annotations.NullMarked;

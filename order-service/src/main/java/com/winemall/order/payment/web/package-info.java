@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.order.payment.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package com.winemall.order.payments;
+
+import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.Payment;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentSteps;
+import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.starter.timer.LeasedCalls;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Takes the next step of each payment: after the commit that made it necessary, and again after a
+/// crash, or when the provider did not answer.
+@Component
+class PaymentCalls extends LeasedCalls<Payment> implements OrderBatchListener {
+
+    private static final int CALLS_MAX = 64;
+
+    private final Payments payments;
+    private final PaymentSteps steps;
+    private final PaymentSettlement settlement;
+
+    PaymentCalls(
+            Payments payments,
+            PaymentProvider provider,
+            PaymentSettlement settlement,
+            PaymentMode mode,
+            Clock clock) {
+        super("payments", CALLS_MAX, Payment.LEASE, clock);
+        this.payments = payments;
+        this.steps = new PaymentSteps(provider, payments, mode, clock);
+        this.settlement = settlement;
+    }
+
+    PaymentSteps steps() {
+        return steps;
+    }
+
+    @Override
+    public void stored(OrderBatch batch) {
+        if (!batch.paymentCalls().isEmpty()) {
+            callAfterCommit(batch.paymentCalls());
+        }
+    }
+
+    @Override
+    protected List<Payment> lease(Instant now, Instant until, int max) {
+        return payments.lease(now, until, max);
+    }
+
+    @Override
+    protected void call(Payment payment) {
+        settlement.settle(payment, steps.next(payment));
+    }
+
+    @Override
+    protected Object idOf(Payment payment) {
+        return payment.orderId();
+    }
+}

@@ -1,0 +1,49 @@
+package com.winemall.order.payments;
+
+import io.github.resilience4j.bulkhead.Bulkhead;
+import io.github.resilience4j.bulkhead.BulkheadRegistry;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Limits the calls of the payment provider, and pauses them after many failures. The limits are
+/// set under `resilience4j`.
+@Component
+public class ProviderGuard {
+
+    private static final Logger log = LoggerFactory.getLogger(ProviderGuard.class);
+
+    private static final String NAME = "payment-provider";
+
+    private final Bulkhead bulkhead;
+    private final CircuitBreaker breaker;
+    private final Counter keyRefused;
+
+    public ProviderGuard(
+            BulkheadRegistry bulkheads, CircuitBreakerRegistry breakers, MeterRegistry meters) {
+        this.bulkhead = bulkheads.bulkhead(NAME);
+        this.breaker = breakers.circuitBreaker(NAME);
+        this.keyRefused =
+                Counter.builder("winemall.payment.key.refused")
+                        .description("calls that the provider refused because of our key")
+                        .register(meters);
+    }
+
+    /// @throws io.github.resilience4j.bulkhead.BulkheadFullException if the call was not made
+    /// @throws io.github.resilience4j.circuitbreaker.CallNotPermittedException likewise
+    public <T extends @Nullable Object> T call(Supplier<T> call) {
+        return bulkhead.executeSupplier(() -> breaker.executeSupplier(call));
+    }
+
+    /// Alerts the operator: no customer can pay until the key is corrected.
+    public void keyRefused(int status) {
+        keyRefused.increment();
+        log.atError().addKeyValue("status", status).log("payment provider refused the key");
+    }
+}

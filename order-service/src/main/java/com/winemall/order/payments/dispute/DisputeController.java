@@ -1,0 +1,73 @@
+package com.winemall.order.payments.dispute;
+
+import com.winemall.order.orders.Disputes;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.payments.PaymentRefunds;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class DisputeController {
+
+    private static final Problem NOT_DISPUTED =
+            new Problem("NOT_DISPUTED", 409, "The order has no open dispute");
+
+    private final Disputes disputes;
+    private final OrderBatches batches;
+    private final PaymentRefunds refunds;
+
+    DisputeController(Disputes disputes, OrderBatches batches, PaymentRefunds refunds) {
+        this.disputes = disputes;
+        this.batches = batches;
+        this.refunds = refunds;
+    }
+
+    /// The open disputes, or all of one order.
+    @Operation(summary = "List disputed payments")
+    @GetMapping("/api/payments/disputes")
+    PageOf<Disputes.OfOrder> list(
+            @RequestParam(required = false) @Nullable UUID orderId, @Valid Paging paging) {
+        paging.refuseAfter();
+        return PageOf.of(
+                disputes.list(orderId, paging.offset(), paging.size()),
+                paging,
+                () -> disputes.count(orderId));
+    }
+
+    /// Records what the bank has decided, where the provider does not tell it.
+    @Operation(summary = "Record the bank's decision about a dispute")
+    @PostMapping("/api/payments/disputes/{orderId}/decision")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void decide(Caller caller, @PathVariable UUID orderId, @Valid @RequestBody Decision body) {
+        if (body.status() == DisputeStatus.OPEN) {
+            throw ProblemException.invalid("status", "must be LOST or CLOSED");
+        }
+        var order = new OrderId(orderId);
+        var decided =
+                batches.change(order, it -> it.disputes().decide(body.status(), caller.name()));
+        if (!decided.orElse(false)) {
+            throw new ProblemException(NOT_DISPUTED, "It is decided, or was never disputed");
+        }
+        refunds.lookNow(order);
+    }
+
+    record Decision(@NotNull DisputeStatus status) {}
+}

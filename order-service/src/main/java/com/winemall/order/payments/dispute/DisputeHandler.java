@@ -1,0 +1,41 @@
+package com.winemall.order.payments.dispute;
+
+import com.winemall.order.orders.Disputes;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderDispute;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.OrderBatches;
+import java.util.List;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/// Passes on what the provider reports about disputes.
+@Component
+public class DisputeHandler {
+
+    private final Disputes disputes;
+    private final OrderBatches batches;
+
+    DisputeHandler(Disputes disputes, OrderBatches batches) {
+        this.disputes = disputes;
+        this.batches = batches;
+    }
+
+    /// @param reported the disputes of the order's payment, as the provider has just listed them
+    public void update(OrderId order, List<Dispute> reported) {
+        if (!reported.isEmpty()) {
+            batches.changeAll(Set.of(order), batch -> batch.get(order).disputes().update(reported));
+        }
+    }
+
+    /// @return all disputes of the order, also those that the provider no longer lists
+    public List<Dispute> updateAndList(OrderId order, List<Dispute> reported) {
+        update(order, reported);
+        return disputes.of(Set.of(order)).stream().map(OrderDispute::dispute).toList();
+    }
+
+    /// The orders whose disputes are not decided.
+    public Set<OrderId> undecided() {
+        return disputes.undecided();
+    }
+}

@@ -1,0 +1,119 @@
+package com.winemall.order.payments.http;
+
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.payments.ProviderGuard;
+import com.winemall.starter.web.HttpTimeouts;
+import io.github.resilience4j.bulkhead.BulkheadFullException;
+import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestClientResponseException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Calls the REST interface of a payment provider. It throws nothing: each call has a [Reply].
+public final class ProviderClient {
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
+    private static final byte[] NO_BODY = {};
+
+    private static final int NO_ANSWER = 0;
+    private static final int OK = 200;
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+    private static final int REQUEST_TIMEOUT = 408;
+    private static final int TOO_EARLY = 425;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVICE_UNAVAILABLE = 503;
+
+    private final RestClient http;
+    private final ProviderGuard guard;
+    private final JsonMapper json = JsonMapper.builder().build();
+
+    /// @param timeLimit for one call; after it the payment's state is unknown
+    public ProviderClient(
+            RestClient.Builder builder, String url, Duration timeLimit, ProviderGuard guard) {
+        var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeLimit);
+        this.http = builder.baseUrl(url).requestFactory(timeouts.requests()).build();
+        this.guard = guard;
+    }
+
+    public Reply send(Function<RestClient, RestClient.RequestHeadersSpec<?>> request) {
+        Supplier<byte @Nullable []> call = () -> request.apply(http).retrieve().body(byte[].class);
+        try {
+            var body = guard.call(call);
+            return new Reply(OK, json(body == null ? NO_BODY : body));
+        } catch (RestClientResponseException e) {
+            int status = e.getStatusCode().value();
+            if (status == UNAUTHORIZED || status == FORBIDDEN) {
+                guard.keyRefused(status);
+            }
+            return new Reply(status, json(e.getResponseBodyAsByteArray()));
+        } catch (ResourceAccessException e) {
+            boolean sent =
+                    !e.contains(ConnectException.class)
+                            && !e.contains(HttpConnectTimeoutException.class);
+            return withoutAnswer(sent, e.getMostSpecificCause());
+        } catch (RestClientException e) {
+            // The time limit has passed, or the connection was lost, in the middle of the body.
+            return withoutAnswer(true, e.getMostSpecificCause());
+        } catch (BulkheadFullException | CallNotPermittedException e) {
+            return withoutAnswer(false, e);
+        }
+    }
+
+    /// If nothing was sent, nothing has happened, as with a 503.
+    private Reply withoutAnswer(boolean sent, Throwable cause) {
+        var code = cause.getClass().getSimpleName();
+        return new Reply(
+                sent ? NO_ANSWER : SERVICE_UNAVAILABLE, json.createObjectNode().put("code", code));
+    }
+
+    private JsonNode json(byte[] body) {
+        try {
+            return json.readTree(body);
+        } catch (JacksonException _) {
+            return json.nullNode();
+        }
+    }
+
+    /// @param status 200 for any success; 503 also if nothing was sent; 0 if there was no answer
+    /// @param body the null node if it is not JSON
+    public record Reply(int status, JsonNode body) {
+
+        public boolean isDone() {
+            return status == OK;
+        }
+
+        /// Whether nothing has happened, and the same call may succeed later. A wrong key is not
+        /// the customer's fault, and an operator can correct it.
+        public boolean isNotDone() {
+            return switch (status) {
+                case UNAUTHORIZED, FORBIDDEN, TOO_EARLY, TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->
+                        true;
+                default -> false;
+            };
+        }
+
+        /// Whether the same call would be refused again.
+        public boolean isRefused() {
+            return status >= 400 && status < 500 && status != REQUEST_TIMEOUT && !isNotDone();
+        }
+
+        public String code() {
+            return body.path("code").asString("HTTP " + status);
+        }
+
+        public Unknown unknown() {
+            return new Unknown(code());
+        }
+    }
+}

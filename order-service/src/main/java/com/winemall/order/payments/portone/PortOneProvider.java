@@ -1,0 +1,261 @@
+package com.winemall.order.payments.portone;
+
+import static com.winemall.order.payments.portone.PortOneClient.isUnderWay;
+import static com.winemall.order.payments.portone.PortOneClient.isUnknownPayment;
+import static com.winemall.order.payments.portone.PortOneClient.reason;
+
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.payments.ProviderGuard;
+import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.WebhookSignatures;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClient;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// [PortOne](https://developers.portone.io/api/rest-v2), behind which are Toss Payments, KakaoPay
+/// and others. The customer approves a payment in its window; our confirmation charges it at once.
+/// Where a channel does not wait for that, the window has charged, and we check what it was.
+@Component
+@ConditionalOnProperty(name = "winemall.payments.provider.kind", havingValue = "PORTONE")
+class PortOneProvider implements PaymentProvider {
+
+    private static final String SETTINGS = "winemall.payments.portone.";
+    private static final Duration WEBHOOK_TOLERANCE = Duration.ofMinutes(5);
+
+    private static final int EVENTS_MAX = 1000;
+
+    private final PortOneClient http;
+    private final WebhookSignatures signatures;
+    private final String storeId;
+    private final Map<String, String> window = new HashMap<>();
+    private final PaymentMode mode;
+    private final JsonMapper json = JsonMapper.builder().build();
+
+    /// @throws InvalidSetting if a setting without a default is missing
+    PortOneProvider(
+            PortOneSettings settings,
+            PaymentMode mode,
+            RestClient.Builder builder,
+            ProviderGuard guard,
+            Clock clock) {
+        this.storeId = require("store-id", settings.storeId());
+        this.mode = mode;
+        window.put("provider", "PORTONE");
+        window.put("storeId", storeId);
+        window.put("channelKey", require("channel-key", settings.channelKey()));
+        window.put("payMethod", settings.payMethod());
+        window.put("currency", mode.currency());
+        if (settings.cashReceipt() != null) {
+            window.put("cashReceiptType", settings.cashReceipt().name());
+        }
+        this.signatures =
+                new WebhookSignatures(
+                        SETTINGS + "webhook-secret",
+                        require("webhook-secret", Secret.valueOf(settings.webhookSecret())),
+                        WEBHOOK_TOLERANCE,
+                        clock);
+        var apiSecret = require("api-secret", Secret.valueOf(settings.apiSecret()));
+        this.http = new PortOneClient(builder, settings, guard, storeId, apiSecret);
+    }
+
+    private static String require(String setting, @Nullable String value) {
+        return InvalidSetting.require(
+                SETTINGS + setting, value, "Copy it from PortOne's console, see docs/payments.md");
+    }
+
+    /// Only a script can open the window, and that needs a page of the shop.
+    @Override
+    public Begun begin(Charge charge, URI returnTo) {
+        var parameters = new HashMap<>(window);
+        parameters.put("paymentId", PortOneClient.paymentId(charge.orderId()));
+        return new PaymentPage(URI.create("/pay/" + charge.orderId()), parameters);
+    }
+
+    /// PortOne refuses if currency, amount or channel are not what we expect. Its answer names none
+    /// of them, so the payment is looked up as well.
+    ///
+    /// @param token of the window; the payment's own id if there is nothing to confirm
+    @Override
+    public Authorization authorize(Charge charge, PaymentToken token) {
+        var id = PortOneClient.paymentId(charge.orderId());
+        if (token.value().equals(id)) {
+            return lookedUp(charge, new Declined("nothing was paid"));
+        }
+        var reply =
+                http.post(
+                        id,
+                        "confirm",
+                        "confirm-" + charge.attempt(),
+                        Map.of(
+                                "storeId",
+                                storeId,
+                                "paymentToken",
+                                token.value(),
+                                "currency",
+                                mode.currency(),
+                                "totalAmount",
+                                charge.amount(),
+                                "isTest",
+                                mode.test()));
+        if (reply.isDone()) {
+            return lookedUp(charge, new Unknown("confirmed, and not listed as paid yet"));
+        }
+        if (reply.isNotDone()) {
+            return new NotDone(reason(reply));
+        }
+        // A confirmation is refused, too, if an earlier one has charged the customer.
+        return reply.isRefused() && !isUnderWay(reply)
+                ? lookedUp(charge, new Declined(reason(reply)))
+                : new Unknown(reason(reply));
+    }
+
+    private Authorization lookedUp(Charge charge, Authorization withoutMoney) {
+        return switch (find(charge)) {
+            case Intent intent -> intent.answerTo(charge, mode).orElse(withoutMoney);
+            case NotKnown _ -> withoutMoney;
+            case Unknown unknown -> unknown;
+        };
+    }
+
+    @Override
+    public Capture capture(Charge charge) {
+        throw new IllegalStateException(charge.orderId() + " was charged when it was confirmed");
+    }
+
+    /// There is nothing to close: PortOne charges only what we confirm. If a confirmation is still
+    /// under way, its webhook has the payment looked at again.
+    @Override
+    public Release release(Charge charge) {
+        return switch (find(charge)) {
+            case Intent intent ->
+                    intent.money() == Money.CAPTURED ? new AlreadyCaptured() : new Released();
+            case NotKnown _ -> new Released();
+            case Unknown unknown -> unknown;
+        };
+    }
+
+    /// PortOne refuses if more was cancelled since the caller looked. It repeats the answer to a
+    /// key for three hours, so the key changes with what is left.
+    @Override
+    public RefundAnswer refund(Charge charge, RefundRequest request) {
+        var reply =
+                http.post(
+                        Objects.requireNonNull(charge.reference()),
+                        "cancel",
+                        request.name() + "-" + request.left(),
+                        Map.of(
+                                "storeId",
+                                storeId,
+                                "amount",
+                                request.amount(),
+                                "currentCancellableAmount",
+                                request.left(),
+                                "reason",
+                                PortOneRecords.REFUND + request.name()));
+        if (reply.isDone()) {
+            return PortOneRecords.answer(reply.body().path("cancellation"));
+        }
+        if (!reply.isRefused() || isUnderWay(reply)) {
+            return new Unknown(reason(reply));
+        }
+        return switch (PortOneClient.type(reply)) {
+            // The next look at the payment shows what has changed.
+            case "CANCELLABLE_AMOUNT_CONSISTENCY_BROKEN", "PAYMENT_ALREADY_CANCELLED" ->
+                    new Unknown(reason(reply));
+            // The payment company may be busy, or lack the money until its next settlement.
+            case "PG_PROVIDER" -> new RefundRefused(reason(reply));
+            default -> new RefundFailed(reason(reply));
+        };
+    }
+
+    @Override
+    public Found find(Charge charge) {
+        var reply = http.payment(charge.orderId());
+        return isUnknownPayment(reply)
+                ? new NotKnown()
+                : PortOneRecords.intent(reply.body())
+                        .map(Found.class::cast)
+                        .orElseGet(() -> new Unknown(reason(reply)));
+    }
+
+    @Override
+    public LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
+        Map<String, Object> query = new HashMap<>();
+        query.put("storeId", storeId);
+        query.put("from", from.toString());
+        query.put("until", until.toString());
+        query.put("size", EVENTS_MAX);
+        if (cursor != null) {
+            query.put("cursor", cursor);
+        }
+        var reply = http.events(query);
+        if (!reply.isDone()) {
+            throw new LedgerUnavailable(reason(reply));
+        }
+        var items = reply.body().path("items").valueStream().toList();
+        return new LedgerPage(
+                items.stream()
+                        .map(item -> item.path("paymentEvent"))
+                        .flatMap(event -> entry(event).stream())
+                        .toList(),
+                items.size() < EVENTS_MAX ? null : items.getLast().path("cursor").asString());
+    }
+
+    /// Empty if the payment is none of an order.
+    private Optional<LedgerEntry> entry(JsonNode event) {
+        return PortOneRecords.orderId(event)
+                .map(order -> {
+                    long amount = event.path("totalAmount").path("total").asLong();
+                    if (event.path("type").asString("").equals("PAID")) {
+                        return new LedgerEntry(
+                                order, Money.CAPTURED, amount, 0, PortOneRecords.mode(event));
+                    }
+                    // The event does not say what earlier refunds left.
+                    return switch (find(new Charge(order, amount, 1, null))) {
+                        case Intent it -> it.entry(order);
+                        case NotKnown _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode);
+                        case Unknown(var reason) -> throw new LedgerUnavailable(reason);
+                    };
+                });
+    }
+
+    @Override
+    public Notice read(Map<String, String> headers, byte[] body) {
+        if (!signatures.areValid(headers::get, body)) {
+            return new BadSignature();
+        }
+        try {
+            var webhook = json.readTree(body);
+            return PortOneRecords.orderId(webhook.path("data"))
+                    .<Notice>map(order ->
+                            switch (webhook.path("type").asString("")) {
+                                case "Transaction.Paid" ->
+                                        new About(
+                                                order,
+                                                new PaymentToken(PortOneClient.paymentId(order)));
+                                // A payment that was cancelled in part lists no disputes.
+                                case "Transaction.DisputeCreated" -> new DisputeOpened(order);
+                                default -> new About(order, null);
+                            })
+                    .orElseGet(Irrelevant::new);
+        } catch (JacksonException _) {
+            return new Irrelevant();
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package com.winemall.order.payments.portone;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/// What PortOne's records of a payment mean. Its amounts are in minor units by ISO 4217.
+final class PortOneRecords {
+
+    /// A cancellation's reason is this and the name of its request.
+    static final String REFUND = "refund ";
+
+    private static final Pattern WITHOUT_HYPHENS =
+            Pattern.compile("^(.{8})(.{4})(.{4})(.{4})(.{12})$");
+
+    private PortOneRecords() {}
+
+    /// @return empty if it is not decided yet where its money is
+    static Optional<Intent> intent(JsonNode payment) {
+        return money(payment)
+                .map(money -> {
+                    long total = payment.path("amount").path("total").asLong();
+                    return new Intent(
+                            money,
+                            0,
+                            payment.path("id").asString(),
+                            total,
+                            payment.path("amount").path("cancelled").asLong(),
+                            mode(payment),
+                            refunds(payment),
+                            disputes(payment.path("disputes"), total));
+                });
+    }
+
+    private static Optional<Money> money(JsonNode payment) {
+        return switch (payment.path("status").asString("")) {
+            case "READY", "FAILED", "VIRTUAL_ACCOUNT_ISSUED" -> Optional.of(Money.NONE);
+            case "PAID", "PARTIAL_CANCELLED" -> Optional.of(Money.CAPTURED);
+            case "CANCELLED" -> Optional.of(Money.RETURNED);
+            default -> Optional.empty();
+        };
+    }
+
+    /// @param payment or an event of one
+    static PaymentMode mode(JsonNode payment) {
+        return new PaymentMode(
+                payment.path("currency").asString(""),
+                !payment.path("channel").path("type").asString("").equals("LIVE"));
+    }
+
+    /// Earlier versions repeated a failed cancellation under the same name.
+    private static Map<String, RefundAnswer> refunds(JsonNode payment) {
+        return payment.path("cancellations")
+                .valueStream()
+                .filter(it -> it.path("reason").asString("").startsWith(REFUND))
+                .collect(
+                        Collectors.toMap(
+                                it -> it.path("reason").asString().substring(REFUND.length()),
+                                PortOneRecords::answer,
+                                (one, other) -> one instanceof RefundFailed ? other : one));
+    }
+
+    static RefundAnswer answer(JsonNode cancellation) {
+        return switch (cancellation.path("status").asString("")) {
+            case "SUCCEEDED" -> new Refunded();
+            case "FAILED" -> new RefundFailed("the payment company has not cancelled it");
+            default -> new RefundPending();
+        };
+    }
+
+    /// PortOne tells neither the amount nor the deadline. Nor does it tell who has won, so a
+    /// resolved dispute stays open until staff record that.
+    private static List<Dispute> disputes(JsonNode listed, long amount) {
+        return IntStream.range(0, listed.size())
+                .mapToObj(index ->
+                        new Dispute(
+                                Dispute.idAt(index),
+                                DisputeStatus.OPEN,
+                                amount,
+                                listed.get(index).path("reason").asString(""),
+                                null,
+                                OffsetDateTime.parse(listed.get(index).path("createdAt").asString())
+                                        .toInstant()))
+                .toList();
+    }
+
+    /// The store may take other payments than the shop's.
+    static Optional<OrderId> orderId(JsonNode node) {
+        var id =
+                WITHOUT_HYPHENS
+                        .matcher(node.path("paymentId").asString(""))
+                        .replaceFirst("$1-$2-$3-$4-$5");
+        try {
+            return Optional.of(new OrderId(UUID.fromString(id)));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

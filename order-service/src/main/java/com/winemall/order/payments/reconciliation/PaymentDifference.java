@@ -1,0 +1,147 @@
+package com.winemall.order.payments.reconciliation;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Payment;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentStatus;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A payment about which the provider's ledger and ours disagree.
+///
+/// @param status ours; null if we have no payment for the order
+/// @param amount ours, in minor units
+/// @param providerAmount in minor units
+record PaymentDifference(
+        @JsonProperty("id") OrderId orderId,
+        Kind kind,
+        @Nullable PaymentStatus status,
+        long amount,
+        @JsonProperty("providerStatus") Money providerMoney,
+        long providerAmount) {
+
+    /// What is wrong. The console says what to do about it.
+    enum Kind {
+        /// The provider has money for an order that we have no payment for.
+        UNKNOWN_HERE,
+        /// The order counts as paid, but the provider has no money for it.
+        MONEY_MISSING,
+        /// The provider returned money of an order that still counts as paid.
+        MONEY_RETURNED,
+        /// The provider has money that it should not have, or not yet.
+        MONEY_LEFT,
+        AMOUNT_DIFFERS,
+        /// The provider has charged the customer in another currency than the shop's.
+        CURRENCY_DIFFERS
+    }
+
+    /// Compares a payment with the provider's record of it.
+    ///
+    /// Test payments are left out once the shop is live, and real ones while it is tried out: the
+    /// provider's keys reach only one kind.
+    ///
+    /// @param theirs null if the provider has none
+    /// @param mode the shop's
+    static Optional<PaymentDifference> between(
+            OrderId orderId,
+            @Nullable Payment ours,
+            @Nullable LedgerEntry theirs,
+            PaymentMode mode) {
+        if (ours != null && ours.test() != mode.test()) {
+            return Optional.empty();
+        }
+        var entry =
+                theirs == null || theirs.mode().test() != mode.test()
+                        ? new LedgerEntry(orderId, Money.NONE, 0, 0, mode)
+                        : theirs;
+        boolean hasMoney = entry.money() == Money.AUTHORIZED || entry.money() == Money.CAPTURED;
+        if (ours == null) {
+            return hasMoney
+                    ? Optional.of(difference(Kind.UNKNOWN_HERE, null, entry))
+                    : Optional.empty();
+        }
+        if (hasMoney && !entry.mode().equals(mode)) {
+            return Optional.of(difference(Kind.CURRENCY_DIFFERS, ours, entry));
+        }
+        return agree(ours, entry)
+                ? Optional.empty()
+                : Optional.of(difference(kind(ours, entry), ours, entry));
+    }
+
+    private static PaymentDifference difference(
+            Kind kind, @Nullable Payment ours, LedgerEntry entry) {
+        return new PaymentDifference(
+                entry.orderId(),
+                kind,
+                ours == null ? null : ours.status(),
+                ours == null ? 0 : ours.amount(),
+                entry.money(),
+                entry.amount());
+    }
+
+    /// The provider may have done what we have not stored yet.
+    private static boolean agree(Payment ours, LedgerEntry entry) {
+        var money = entry.money();
+        boolean sameAmount = entry.amount() == ours.amount();
+        return switch (ours.status()) {
+            // The provider is still being asked.
+            case AUTHORIZING, RETURNING -> true;
+            // An abandoned authorisation may have arrived late; it is released when the order
+            // ends.
+            case FAILED -> money == Money.NONE || money == Money.AUTHORIZED;
+            case AUTHORIZED ->
+                    sameAmount
+                            && money
+                                    == (ours.capturedAt() == null
+                                            ? Money.AUTHORIZED
+                                            : Money.CAPTURED);
+            case CAPTURING -> sameAmount && money != Money.NONE;
+            case CAPTURED -> sameAmount && capturedAlike(ours, entry);
+            // Where nothing was charged, some providers have nothing to close.
+            case RETURNED -> money == Money.RETURNED || money == Money.NONE;
+        };
+    }
+
+    /// A refund may be on its way to the provider; once everything is refunded, it says so.
+    private static boolean capturedAlike(Payment ours, LedgerEntry entry) {
+        return entry.refunded() <= ours.refunded()
+                && (entry.money() == Money.CAPTURED
+                        || (entry.money() == Money.RETURNED && entry.refunded() == ours.amount()));
+    }
+
+    private static Kind kind(Payment ours, LedgerEntry entry) {
+        return switch (entry.money()) {
+            case NONE -> Kind.MONEY_MISSING;
+            case RETURNED -> Kind.MONEY_RETURNED;
+            case AUTHORIZED, CAPTURED ->
+                    switch (ours.status()) {
+                        case AUTHORIZING, FAILED, RETURNING, RETURNED -> Kind.MONEY_LEFT;
+                        case AUTHORIZED, CAPTURING, CAPTURED ->
+                                entry.amount() == ours.amount()
+                                        ? kindOfSameAmount(ours, entry)
+                                        : Kind.AMOUNT_DIFFERS;
+                    };
+        };
+    }
+
+    private static Kind kindOfSameAmount(Payment ours, LedgerEntry entry) {
+        if (entry.money() == Money.AUTHORIZED) {
+            return Kind.MONEY_MISSING;
+        }
+        return ours.capturedAt() == null ? Kind.MONEY_LEFT : Kind.MONEY_RETURNED;
+    }
+
+    @Override
+    public String toString() {
+        return "%s is %s of %d here and %s of %d there"
+                .formatted(
+                        orderId,
+                        status == null ? "unknown" : status,
+                        amount,
+                        providerMoney,
+                        providerAmount);
+    }
+}

@@ -1,0 +1,26 @@
+package com.winemall.order.payments.reconciliation;
+
+import com.winemall.order.payments.reconciliation.PaymentDifferences.Listed;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class PaymentDifferenceController {
+
+    private final PaymentDifferences differences;
+
+    PaymentDifferenceController(PaymentDifferences differences) {
+        this.differences = differences;
+    }
+
+    @Operation(summary = "List the payments that differ from the provider's ledger")
+    @GetMapping("/api/payments/differences")
+    PageOf<Listed> list(@Valid Paging paging) {
+        var page = differences.list(paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, differences::count);
+    }
+}

@@ -1,0 +1,80 @@
+package com.winemall.order.payments.reconciliation;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentProvider.LedgerUnavailable;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.stereotype.Component;
+
+/// Compares the payments of the last days with the provider's ledger each night, and lists the
+/// differences for the operators. Those that have been resolved leave the list.
+@Component
+public class Reconciliation {
+
+    private static final Duration RETRY_DELAY = Duration.ofHours(1);
+
+    private static final Logger log = LoggerFactory.getLogger(Reconciliation.class);
+
+    private final ProviderLedger ledger;
+    private final PaymentDifferences differences;
+    private final ReconciliationSettings settings;
+    private final CronExpression schedule;
+    private final Clock clock;
+
+    Reconciliation(
+            ProviderLedger ledger,
+            PaymentDifferences differences,
+            ReconciliationSettings settings,
+            Clock clock) {
+        this.ledger = ledger;
+        this.differences = differences;
+        this.settings = settings;
+        this.schedule = CronExpression.parse(settings.cron());
+        this.clock = clock;
+    }
+
+    /// If this instance crashes meanwhile, another one starts again after an hour.
+    @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
+    public void reconcileIfDue() {
+        var now = clock.instant();
+        if (!differences.claim(now, now.plus(RETRY_DELAY))) {
+            return;
+        }
+        try {
+            ledger.updateDisputes();
+            reconcile(now);
+        } catch (LedgerUnavailable e) {
+            log.atWarn()
+                    .addKeyValue("cause", e.getMessage())
+                    .log("payments not compared with the provider; retrying in an hour");
+        }
+    }
+
+    private void reconcile(Instant now) {
+        Map<OrderId, PaymentDifference> found = new LinkedHashMap<>();
+        for (var difference : ledger.differences(now.minus(settings.window()), now)) {
+            found.put(difference.orderId(), difference);
+        }
+        // Earlier ones may be about payments from before the window.
+        for (var order : differences.orders()) {
+            if (!found.containsKey(order)) {
+                ledger.confirm(order, null).ifPresent(it -> found.put(order, it));
+            }
+        }
+        var next = schedule.next(now.atOffset(ZoneOffset.UTC).toZonedDateTime());
+        differences.store(found.values(), now, Objects.requireNonNull(next).toInstant());
+        (found.isEmpty() ? log.atInfo() : log.atWarn())
+                .addKeyValue("differences", found.size())
+                .log("payments compared with the provider");
+    }
+}

@@ -1,0 +1,5 @@
+/// Compares our payments with the payment provider's ledger.
+@NullMarked
+package com.winemall.order.payments.reconciliation;
+
+import org.jspecify.annotations.NullMarked;

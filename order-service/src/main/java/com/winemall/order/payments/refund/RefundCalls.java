@@ -1,0 +1,106 @@
+package com.winemall.order.payments.refund;
+
+import com.winemall.order.orders.Refunds;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.Refund;
+import com.winemall.order.orders.core.RefundRules;
+import com.winemall.order.orders.core.RefundSteps;
+import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.payments.PaymentRefunds;
+import com.winemall.order.orders.Payments;
+import com.winemall.order.payments.dispute.DisputeHandler;
+import com.winemall.starter.timer.LeasedCalls;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Sees each refund through at the provider.
+@Component
+class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds, OrderBatchListener {
+
+    private static final int CALLS_MAX = 16;
+    private static final Logger log = LoggerFactory.getLogger(RefundCalls.class);
+
+    private final Refunds refunds;
+    private final OrderBatches batches;
+    private final Payments payments;
+    private final RefundSteps steps;
+    private final Clock clock;
+
+    RefundCalls(
+            Refunds refunds,
+            OrderBatches batches,
+            Payments payments,
+            PaymentProvider provider,
+            DisputeHandler disputes,
+            PaymentMode mode,
+            Clock clock) {
+        super("refunds", CALLS_MAX, Refund.LEASE, clock);
+        this.refunds = refunds;
+        this.batches = batches;
+        this.payments = payments;
+        this.steps = new RefundSteps(provider, mode, disputes::updateAndList);
+        this.clock = clock;
+    }
+
+    @Override
+    public void stored(OrderBatch batch) {
+        if (!batch.refundCalls().isEmpty()) {
+            callAfterCommit(batch.refundCalls());
+        }
+    }
+
+    @Override
+    public void lookNow(OrderId order) {
+        refunds.lookNow(order, clock.instant());
+    }
+
+    @Override
+    protected List<Refund> lease(Instant now, Instant until, int max) {
+        return refunds.lease(now, until, max);
+    }
+
+    @Override
+    protected Object idOf(Refund refund) {
+        return refund.id();
+    }
+
+    @Override
+    protected void call(Refund refund) {
+        var answer = steps.next(refund, payments.find(refund.orderId()).orElseThrow());
+        change(refund, rules -> rules.answered(refund, answer));
+    }
+
+    /// @return the refund after the change; empty if the rule did not apply
+    Optional<Refund> change(Refund before, Function<RefundRules, Optional<Refund>> rule) {
+        var changed =
+                batches.change(before.orderId(), it -> rule.apply(it.refunds())).orElseThrow();
+        changed.ifPresent(after -> log(before, after));
+        return changed;
+    }
+
+    private static void log(Refund before, Refund after) {
+        boolean hasMoved = after.state() != before.state();
+        if (hasMoved || (after.error() != null && after.dueAt() != null)) {
+            (after.error() == null || after.state().isPaid() ? log.atInfo() : log.atWarn())
+                    .addKeyValue("orderId", after.orderId())
+                    .addKeyValue("refundId", after.id())
+                    .addKeyValue("state", after.state())
+                    .addKeyValue("attempt", after.attempt())
+                    .addKeyValue("error", after.error())
+                    .log(
+                            hasMoved
+                                    ? "refund state changed"
+                                    : "refund not confirmed; will be retried");
+        }
+    }
+}

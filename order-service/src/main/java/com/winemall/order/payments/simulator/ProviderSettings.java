@@ -1,0 +1,19 @@
+package com.winemall.order.payments.simulator;
+
+import com.winemall.starter.secret.Secret;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// The connection to the simulated provider. Its circuit breaker is configured under
+/// `resilience4j`.
+///
+/// @param timeLimit for one call; after it the payment's state is unknown
+/// @param webhookSecret key of its signatures: `whsec_` and the key in base64; without it none is
+///   valid
+@ConfigurationProperties("winemall.payments.provider")
+record ProviderSettings(
+        @DefaultValue("http://127.0.0.1:8091") String url,
+        @DefaultValue("5s") Duration timeLimit,
+        @Nullable Secret webhookSecret) {}

@@ -1,0 +1,278 @@
+package com.winemall.order.payments.simulator;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.payments.ProviderGuard;
+import com.winemall.order.payments.http.ProviderClient;
+import com.winemall.order.payments.http.ProviderClient.Reply;
+import com.winemall.starter.secret.SecretSetting;
+import com.winemall.starter.web.WebhookSignatures;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.core.env.Environment;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClient;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The simulated provider, with one payment intent per order.
+///
+/// It answers 503 if it has done nothing, and 4xx if it refuses for good. After any other
+/// unsuccessful answer the operation may have happened.
+@Component
+@ConditionalOnProperty(
+        name = "winemall.payments.provider.kind",
+        havingValue = "SIMULATOR",
+        matchIfMissing = true)
+class SimulatorProvider implements PaymentProvider {
+
+    private static final int CONFLICT = 409;
+    private static final int NOT_FOUND = 404;
+
+    private static final Duration WEBHOOK_TOLERANCE = Duration.ofMinutes(5);
+    private static final SecretSetting WEBHOOK_SECRET =
+            new SecretSetting(
+                    "winemall.payments.provider.webhook-secret",
+                    "whsec_dGhlc2UgcGF5bWVudHMgYXJlIGZvciB0aGUgbG9jYWwgbWFsbCBvbmx5");
+
+    private final ProviderClient http;
+    private final PaymentMode mode;
+    private final @Nullable WebhookSignatures signatures;
+    private final JsonMapper json = JsonMapper.builder().build();
+
+    SimulatorProvider(
+            ProviderSettings settings,
+            PaymentMode mode,
+            RestClient.Builder builder,
+            ProviderGuard guard,
+            Environment environment,
+            Clock clock) {
+        this.http = new ProviderClient(builder, settings.url(), settings.timeLimit(), guard);
+        this.mode = mode;
+        this.signatures =
+                settings.webhookSecret() == null
+                        ? null
+                        : new WebhookSignatures(
+                                WEBHOOK_SECRET,
+                                settings.webhookSecret(),
+                                WEBHOOK_TOLERANCE,
+                                environment,
+                                clock);
+    }
+
+    @Override
+    public Begun begin(Charge charge, URI returnTo) {
+        var body =
+                Map.of(
+                        "orderId",
+                        charge.orderId(),
+                        "amount",
+                        charge.amount(),
+                        "currency",
+                        mode.currency(),
+                        "returnTo",
+                        returnTo);
+        var reply =
+                http.send(it ->
+                        it.post()
+                                .uri("/payment-sessions")
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .body(body));
+        return reply.isDone()
+                ? new PaymentPage(URI.create(reply.body().path("url").asString()), Map.of())
+                : new NotDone(reply.code());
+    }
+
+    @Override
+    public Authorization authorize(Charge charge, PaymentToken token) {
+        var body =
+                Map.of(
+                        "amount",
+                        charge.amount(),
+                        "attempt",
+                        charge.attempt(),
+                        "token",
+                        token.value(),
+                        "currency",
+                        mode.currency(),
+                        "test",
+                        mode.test());
+        var reply = post(charge, "authorization", charge.key("authorization"), body);
+        if (reply.isDone()) {
+            var reference = charge.orderId().toString();
+            return money(reply.body()).orElse(Money.AUTHORIZED) == Money.CAPTURED
+                    ? new Charged(reference)
+                    : new Authorized(reference);
+        }
+        if (reply.isNotDone()) {
+            return new NotDone(reply.code());
+        }
+        return reply.isRefused() ? new Declined(reply.code()) : reply.unknown();
+    }
+
+    @Override
+    public Capture capture(Charge charge) {
+        var body = Map.of("amount", charge.amount());
+        var reply = post(charge, "capture", charge.key("capture"), body);
+        if (reply.isDone()) {
+            return new Captured();
+        }
+        return reply.isRefused() ? new CaptureRefused(reply.code()) : reply.unknown();
+    }
+
+    @Override
+    public Release release(Charge charge) {
+        var reply = post(charge, "void", charge.key("void"), Map.of());
+        if (reply.isDone()) {
+            return new Released();
+        }
+        return reply.status() == CONFLICT ? new AlreadyCaptured() : reply.unknown();
+    }
+
+    @Override
+    public RefundAnswer refund(Charge charge, RefundRequest request) {
+        var body = Map.of("amount", request.amount(), "name", request.name());
+        var reply = post(charge, "refund", charge.key("refund") + "/" + request.name(), body);
+        if (reply.isDone()) {
+            // A refund of an earlier version is answered as it was then, without its name.
+            return refunds(reply.body()).getOrDefault(request.name(), new Refunded());
+        }
+        if (!reply.isRefused()) {
+            return reply.unknown();
+        }
+        return reply.code().equals("TOO_MANY_CANCELLATIONS")
+                ? new RefundFailed(reply.code())
+                : new RefundRefused(reply.code());
+    }
+
+    @Override
+    public Found find(Charge charge) {
+        var reply = http.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
+        if (reply.isDone()) {
+            return intent(reply.body());
+        }
+        return reply.status() == NOT_FOUND ? new NotKnown() : reply.unknown();
+    }
+
+    @Override
+    public CardLookup cardOf(Charge charge) {
+        var reply = http.send(it -> it.get().uri("/payment-intents/{id}", charge.orderId()));
+        return reply.isDone()
+                ? new CardFound(reply.body().at("/terms/fingerprint").asStringOpt().orElse(null))
+                : reply.unknown();
+    }
+
+    @Override
+    public LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
+        var reply =
+                http.send(it ->
+                        it.get()
+                                .uri(
+                                        "/payment-changes?from={from}&until={until}&cursor={cursor}",
+                                        from,
+                                        until,
+                                        cursor == null ? "" : cursor));
+        if (!reply.isDone()) {
+            throw new LedgerUnavailable(reply.code());
+        }
+        return new LedgerPage(
+                reply.body().path("content").valueStream().map(this::entry).toList(),
+                reply.body().path("next").asStringOpt().orElse(null));
+    }
+
+    private LedgerEntry entry(JsonNode intent) {
+        return new LedgerEntry(
+                new OrderId(UUID.fromString(intent.path("id").asString())),
+                money(intent).orElseThrow(),
+                intent.path("amount").asLong(),
+                intent.path("refunded").asLong(),
+                mode(intent));
+    }
+
+    @Override
+    public Notice read(Map<String, String> headers, byte[] body) {
+        if (signatures == null || !signatures.areValid(headers::get, body)) {
+            return new BadSignature();
+        }
+        try {
+            var payment = json.readTree(body).path("data");
+            var order = new OrderId(UUID.fromString(payment.path("orderId").asString("")));
+            var approved = payment.path("paymentKey").asStringOpt().map(PaymentToken::new);
+            return new About(order, approved.orElse(null));
+        } catch (JacksonException | IllegalArgumentException _) {
+            return new Irrelevant();
+        }
+    }
+
+    private Found intent(JsonNode intent) {
+        return money(intent)
+                .<Found>map(money ->
+                        new Intent(
+                                money,
+                                intent.path("attempt").asInt(0),
+                                intent.path("id").asString(""),
+                                intent.path("amount").asLong(0),
+                                intent.path("refunded").asLong(0),
+                                mode(intent),
+                                refunds(intent),
+                                intent.at("/aftermath/disputes")
+                                        .valueStream()
+                                        .map(it -> json.treeToValue(it, Dispute.class))
+                                        .toList()))
+                .orElseGet(() -> new Unknown("an intent without a status we know"));
+    }
+
+    /// Intents of earlier versions have no currency.
+    private PaymentMode mode(JsonNode intent) {
+        return new PaymentMode(
+                intent.at("/terms/currency").asString(mode.currency()),
+                intent.at("/terms/test").asBoolean(false));
+    }
+
+    private static Map<String, RefundAnswer> refunds(JsonNode intent) {
+        return intent.at("/aftermath/refunds")
+                .valueStream()
+                .collect(
+                        Collectors.toMap(
+                                refund -> refund.path("name").asString(),
+                                refund ->
+                                        switch (refund.path("status").asString()) {
+                                            case "SUCCEEDED" -> new Refunded();
+                                            case "FAILED" ->
+                                                    new RefundFailed("the bank has sent it back");
+                                            default -> new RefundPending();
+                                        }));
+    }
+
+    private static Optional<Money> money(JsonNode intent) {
+        return switch (intent.path("status").asString("")) {
+            case "REQUIRES_PAYMENT" -> Optional.of(Money.NONE);
+            case "AUTHORIZED" -> Optional.of(Money.AUTHORIZED);
+            case "CAPTURED" -> Optional.of(Money.CAPTURED);
+            case "VOIDED", "REFUNDED" -> Optional.of(Money.RETURNED);
+            default -> Optional.empty();
+        };
+    }
+
+    private Reply post(Charge charge, String operation, String key, Object body) {
+        return http.send(it ->
+                it.post()
+                        .uri("/payment-intents/{id}/{operation}", charge.orderId(), operation)
+                        .header("Idempotency-Key", key)
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .body(body));
+    }
+}

@@ -1,0 +1,48 @@
+package com.winemall.order.payments.stripe;
+
+import com.winemall.settings.InvalidSetting;
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.Locale;
+import java.util.Set;
+
+/// Converts between minor units by ISO 4217 and Stripe's amounts, by [its list of
+/// currencies](https://docs.stripe.com/currencies) of September 2026.
+final class StripeAmounts {
+
+    /// Stripe lists UGX here, too, but wants it with two decimals that are 0, as it does ISK. HUF
+    /// and TWD are whole numbers for payouts only.
+    private static final Set<String> ZERO_DECIMAL =
+            Set.of(
+                    "BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND",
+                    "VUV", "XAF", "XOF", "XPF");
+
+    private StripeAmounts() {}
+
+    /// @throws InvalidSetting if Stripe cannot charge each amount of the currency: MGA, and those
+    ///   with three decimals
+    static void requireChargeable(String currency) {
+        if (extraDigits(currency) < 0) {
+            throw new InvalidSetting(
+                    "winemall.shop.currency",
+                    "has a smaller unit than Stripe can charge",
+                    "Sell in another currency, or by another payment provider");
+        }
+    }
+
+    static long toStripe(long minorUnits, String currency) {
+        return BigDecimal.valueOf(minorUnits)
+                .movePointRight(extraDigits(currency))
+                .longValueExact();
+    }
+
+    static long fromStripe(long amount, String currency) {
+        return BigDecimal.valueOf(amount).movePointLeft(extraDigits(currency)).longValue();
+    }
+
+    private static int extraDigits(String currency) {
+        var code = currency.toUpperCase(Locale.ROOT);
+        return (ZERO_DECIMAL.contains(code) ? 0 : 2)
+                - Currency.getInstance(code).getDefaultFractionDigits();
+    }
+}

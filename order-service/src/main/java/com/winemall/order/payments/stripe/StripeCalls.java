@@ -1,0 +1,141 @@
+package com.winemall.order.payments.stripe;
+
+import com.stripe.Stripe;
+import com.stripe.StripeClient;
+import com.stripe.exception.ApiConnectionException;
+import com.stripe.exception.ApiException;
+import com.stripe.exception.AuthenticationException;
+import com.stripe.exception.IdempotencyException;
+import com.stripe.exception.RateLimitException;
+import com.stripe.exception.StripeException;
+import com.stripe.model.PaymentIntent;
+import com.stripe.service.V1Services;
+import com.winemall.order.orders.core.PaymentProvider.Authorization;
+import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.payments.ProviderGuard;
+import io.github.resilience4j.bulkhead.BulkheadFullException;
+import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import java.net.ConnectException;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/// Calls Stripe by its own client.
+final class StripeCalls {
+
+    private static final int CONNECT_TIMEOUT = 500;
+
+    static {
+        // The client would write a file with an id into the home directory.
+        Stripe.enableTelemetry = false;
+    }
+
+    private final V1Services stripe;
+    private final ProviderGuard guard;
+
+    StripeCalls(StripeSettings settings, String secretKey, ProviderGuard guard) {
+        this.stripe =
+                StripeClient.builder()
+                        .setApiKey(secretKey)
+                        .setApiBase(settings.url())
+                        .setConnectTimeout(CONNECT_TIMEOUT)
+                        .setReadTimeout((int) settings.timeLimit().toMillis())
+                        // Payments are retried from the database.
+                        .setMaxNetworkRetries(0)
+                        .build()
+                        .v1();
+        this.guard = guard;
+    }
+
+    interface Call<T> {
+
+        T send(V1Services stripe) throws StripeException;
+    }
+
+    /// @return the payment's state, also if Stripe refused because of it
+    PaymentIntent intent(Call<PaymentIntent> call) {
+        try {
+            return send(call);
+        } catch (Failure e) {
+            if (e.getCause() instanceof StripeException refusal) {
+                var error = refusal.getStripeError();
+                if (error != null && error.getPaymentIntent() != null) {
+                    return error.getPaymentIntent();
+                }
+            }
+            throw e;
+        }
+    }
+
+    /// @throws Failure if Stripe refused the call, or did not answer
+    <T> T send(Call<T> call) {
+        try {
+            return guard.call(() -> answer(call)).get();
+        } catch (BulkheadFullException | CallNotPermittedException e) {
+            var reason = e.getClass().getSimpleName();
+            throw new Failure(new NotDone(reason), reason, e);
+        }
+    }
+
+    /// A refusal is an answer, too, and thrown later: declined cards must not open the circuit
+    /// breaker.
+    private <T> Supplier<T> answer(Call<T> call) {
+        try {
+            var answer = call.send(stripe);
+            return () -> answer;
+        } catch (ApiConnectionException | ApiException e) {
+            throw failure(e);
+        } catch (StripeException e) {
+            return () -> {
+                throw failure(e);
+            };
+        }
+    }
+
+    private Failure failure(StripeException e) {
+        var reason = Objects.requireNonNullElse(e.getCode(), e.getClass().getSimpleName());
+        var authorization =
+                switch (e) {
+                    case ApiConnectionException _ when e.getCause() instanceof ConnectException ->
+                            new NotDone(reason);
+                    case ApiConnectionException _, ApiException _ -> new Unknown(reason);
+                    case RateLimitException _ -> new NotDone(reason);
+                    case AuthenticationException _ -> {
+                        guard.keyRefused(e.getStatusCode());
+                        yield new NotDone(reason);
+                    }
+                    // The same call is under way.
+                    case IdempotencyException _ -> new Unknown(reason);
+                    default -> new Declined(reason);
+                };
+        return new Failure(authorization, reason, e);
+    }
+
+    /// A call that Stripe refused, or did not answer.
+    static final class Failure extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final transient Authorization authorization;
+
+        Failure(Authorization authorization, String reason, Throwable cause) {
+            super(reason, cause);
+            this.authorization = authorization;
+        }
+
+        /// What it means for an authorisation.
+        Authorization authorization() {
+            return authorization;
+        }
+
+        /// Whether Stripe has no such object. Live keys do not reach what test keys made.
+        boolean isMissing() {
+            return reason().equals("resource_missing");
+        }
+
+        String reason() {
+            return String.valueOf(getMessage());
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package com.winemall.order.payments.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.stripe.exception.SignatureVerificationException;
+import com.stripe.net.Webhook;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider.About;
+import com.winemall.order.orders.core.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.PaymentProvider.Irrelevant;
+import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.Notice;
+import com.winemall.order.orders.core.PaymentToken;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// What Stripe's events say, in webhooks and in its list of them. They have the form of the API
+/// version that the account is set to, so only fields that all versions have are read.
+final class StripeEvents {
+
+    /// Noted in Stripe's PaymentIntent and refunds, and by Stripe in its charge.
+    static final String ORDER = "order_id";
+
+    private static final String AUTHORIZED = "payment_intent.amount_capturable_updated";
+
+    static final List<String> MONEY_MOVED =
+            List.of(
+                    AUTHORIZED,
+                    "payment_intent.succeeded",
+                    "payment_intent.canceled",
+                    "charge.refunded");
+
+    private static final long TOLERANCE_SECONDS = 300;
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private StripeEvents() {}
+
+    /// @param aboutIntent finds the order of a PaymentIntent by its id: a dispute names no order
+    static Notice read(
+            Map<String, String> headers,
+            byte[] body,
+            String secret,
+            Clock clock,
+            Function<String, Notice> aboutIntent) {
+        try {
+            var text = new String(body, UTF_8);
+            var signature = headers.getOrDefault("stripe-signature", "");
+            Webhook.Signature.verifyHeader(text, signature, secret, TOLERANCE_SECONDS, clock);
+            var event = JSON.readTree(text);
+            var object = event.path("data").path("object");
+            if (object.path("object").asString("").equals("dispute")) {
+                return object.path("payment_intent")
+                        .asStringOpt()
+                        .filter(id -> !id.isEmpty())
+                        .map(aboutIntent)
+                        .orElseGet(Irrelevant::new);
+            }
+            // The customer has approved it at the bank's page, and may not come back.
+            var approved =
+                    event.path("type").asString("").equals(AUTHORIZED)
+                            ? new PaymentToken(object.path("id").asString(""))
+                            : null;
+            return orderId(object)
+                    .<Notice>map(order -> new About(order, approved))
+                    .orElseGet(Irrelevant::new);
+        } catch (SignatureVerificationException _) {
+            return new BadSignature();
+        } catch (JacksonException _) {
+            return new Irrelevant();
+        }
+    }
+
+    /// @param object a PaymentIntent or a charge
+    /// @return empty if it is none of an order
+    static Optional<LedgerEntry> entry(String object) {
+        var json = JSON.readTree(object);
+        var money =
+                json.path("object").asString("").equals("charge")
+                        ? Optional.of(
+                                json.path("refunded").asBoolean() ? Money.RETURNED : Money.CAPTURED)
+                        : money(json.path("status").asString(""));
+        return orderId(json).flatMap(order -> money.map(it -> entry(order, it, json)));
+    }
+
+    private static LedgerEntry entry(OrderId order, Money money, JsonNode object) {
+        var currency = object.path("currency").asString();
+        return new LedgerEntry(
+                order,
+                money,
+                StripeAmounts.fromStripe(object.path("amount").asLong(), currency),
+                StripeAmounts.fromStripe(object.path("amount_refunded").asLong(0), currency),
+                mode(currency, object.path("livemode").asBoolean()));
+    }
+
+    static PaymentMode mode(String currency, boolean isLive) {
+        return new PaymentMode(currency.toUpperCase(Locale.ROOT), !isLive);
+    }
+
+    /// @param status of a PaymentIntent
+    /// @return empty if it is not decided yet
+    static Optional<Money> money(String status) {
+        return switch (status) {
+            case "requires_payment_method", "requires_confirmation", "requires_action" ->
+                    Optional.of(Money.NONE);
+            case "requires_capture" -> Optional.of(Money.AUTHORIZED);
+            case "succeeded" -> Optional.of(Money.CAPTURED);
+            case "canceled" -> Optional.of(Money.RETURNED);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<OrderId> orderId(JsonNode object) {
+        return orderId(object.path("metadata").path(ORDER).asString(""));
+    }
+
+    /// The account may take other payments than the shop's.
+    static Optional<OrderId> orderId(String noted) {
+        try {
+            return Optional.of(new OrderId(UUID.fromString(noted)));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,356 @@
+package com.winemall.order.payments.stripe;
+
+import com.stripe.model.PaymentIntent;
+import com.stripe.net.RequestOptions;
+import com.stripe.param.DisputeListParams;
+import com.stripe.param.EventListParams;
+import com.stripe.param.PaymentIntentConfirmParams;
+import com.stripe.param.PaymentIntentCreateParams;
+import com.stripe.param.PaymentIntentRetrieveParams;
+import com.stripe.param.RefundCreateParams;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.payments.ProviderGuard;
+import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.ShopUrl;
+import com.winemall.starter.secret.Secret;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.stereotype.Component;
+
+/// [Stripe](https://docs.stripe.com/api). The customer's browser gives the card to Stripe, and we
+/// authorise our amount with it. Stripe's own payment page is not used: it authorises by itself,
+/// and stays open for half an hour at least, which is longer than the order holds its wine.
+///
+/// An order has one open PaymentIntent. If the order's total changes, that is cancelled before the
+/// next one is made.
+@Component
+@ConditionalOnProperty(name = "winemall.payments.provider.kind", havingValue = "STRIPE")
+class StripeProvider implements PaymentProvider {
+
+    private static final String SETTINGS = "winemall.payments.stripe.";
+    private static final long EVENTS_MAX = 100;
+
+    private final StripeCalls calls;
+    private final String shop;
+    private final String publishableKey;
+    private final String webhookSecret;
+    private final PaymentMode mode;
+    private final Clock clock;
+
+    /// @throws InvalidSetting if a setting without a default is missing, or does not suit the shop
+    StripeProvider(
+            StripeSettings settings,
+            ShopUrl shop,
+            PaymentMode mode,
+            ProviderGuard guard,
+            Clock clock) {
+        this.mode = mode;
+        this.clock = clock;
+        this.shop =
+                InvalidSetting.require(
+                        "winemall.shop.url", shop.url(), "Set it to https:// and the shop's host");
+        this.publishableKey = require("publishable-key", settings.publishableKey());
+        this.webhookSecret = require("webhook-secret", Secret.valueOf(settings.webhookSecret()));
+        var secretKey = require("secret-key", Secret.valueOf(settings.secretKey()));
+        requireMode("secret-key", secretKey, mode);
+        requireMode("publishable-key", publishableKey, mode);
+        StripeAmounts.requireChargeable(mode.currency());
+        this.calls = new StripeCalls(settings, secretKey, guard);
+    }
+
+    private static void requireMode(String setting, String key, PaymentMode mode) {
+        if (key.contains("_test_") != mode.test()) {
+            throw new InvalidSetting(
+                    SETTINGS + setting,
+                    mode.test() ? "is a live key" : "is a test key",
+                    "Use test keys with winemall.shop.trial=true, and live keys without it");
+        }
+    }
+
+    private static String require(String setting, @Nullable String value) {
+        return InvalidSetting.require(
+                SETTINGS + setting, value, "Copy it from Stripe's dashboard, see docs/payments.md");
+    }
+
+    /// Only a script can ask for the card, and that needs a page of the shop.
+    @Override
+    public Begun begin(Charge charge, URI returnTo) {
+        return new PaymentPage(
+                URI.create("/pay/" + charge.orderId()),
+                Map.of(
+                        "provider",
+                        "STRIPE",
+                        "publishableKey",
+                        publishableKey,
+                        "currency",
+                        currency(),
+                        "amount",
+                        Long.toString(amountOf(charge))));
+    }
+
+    private String currency() {
+        return mode.currency().toLowerCase(Locale.ROOT);
+    }
+
+    private long amountOf(Charge charge) {
+        return StripeAmounts.toStripe(charge.amount(), mode.currency());
+    }
+
+    @Override
+    public Opening open(Charge charge) {
+        try {
+            var earlier = charge.reference();
+            return new Opened(
+                    earlier != null && isKept(earlier, charge) ? earlier : create(charge));
+        } catch (StripeCalls.Failure e) {
+            return new NotDone(e.reason());
+        }
+    }
+
+    /// Cancels the PaymentIntent of an earlier attempt if it has another amount. The customer may
+    /// still be at the bank's page for it, or the card may be authorised already.
+    private boolean isKept(String id, Charge charge) {
+        var earlier = look(id).orElse(null);
+        if (earlier == null) {
+            return false;
+        }
+        var isSame =
+                earlier.getAmount() == amountOf(charge) && earlier.getCurrency().equals(currency());
+        return !(isSame ? earlier : cancel(id)).getStatus().equals("canceled");
+    }
+
+    private String create(Charge charge) {
+        var params =
+                PaymentIntentCreateParams.builder()
+                        .setAmount(amountOf(charge))
+                        .setCurrency(currency())
+                        .setCaptureMethod(PaymentIntentCreateParams.CaptureMethod.MANUAL)
+                        .addAllowedPaymentMethodType(
+                                PaymentIntentCreateParams.AllowedPaymentMethodType.CARD)
+                        .putMetadata(StripeEvents.ORDER, charge.orderId().toString())
+                        .build();
+        var key = key(charge.orderId() + "/payment/" + charge.attempt());
+        return calls.send(stripe -> stripe.paymentIntents().create(params, key)).getId();
+    }
+
+    /// @param token a payment method of the customer's browser; or the id of a PaymentIntent, if
+    ///   the customer comes back from the bank's page
+    @Override
+    public Authorization authorize(Charge charge, PaymentToken token) {
+        try {
+            var id = idOf(charge);
+            var intent =
+                    token.value().startsWith("pi_")
+                            ? calls.send(stripe -> stripe.paymentIntents().retrieve(id))
+                            : confirm(id, charge, token.value());
+            return intent.getAmount() == amountOf(charge)
+                    ? authorization(intent)
+                    : new Rejected("another amount was paid");
+        } catch (StripeCalls.Failure e) {
+            return e.authorization();
+        }
+    }
+
+    private PaymentIntent confirm(String id, Charge charge, String paymentMethod) {
+        var confirmation =
+                PaymentIntentConfirmParams.builder()
+                        .setPaymentMethod(paymentMethod)
+                        .setReturnUrl(shop + "/pay/" + charge.orderId())
+                        .build();
+        return calls.intent(stripe -> stripe.paymentIntents().confirm(id, confirmation));
+    }
+
+    private static Authorization authorization(PaymentIntent intent) {
+        return switch (intent.getStatus()) {
+            case "requires_capture" -> new Authorized(intent.getId());
+            case "succeeded" -> new Charged(intent.getId());
+            case "requires_action" -> {
+                var redirect = intent.getNextAction().getRedirectToUrl();
+                yield redirect == null
+                        ? new Declined("the bank asks for what this shop cannot show")
+                        : new ActionRequired(URI.create(redirect.getUrl()));
+            }
+            case "requires_payment_method", "requires_confirmation", "canceled" -> {
+                var error = intent.getLastPaymentError();
+                yield new Declined(error == null ? intent.getStatus() : error.getMessage());
+            }
+            default -> new Unknown(intent.getStatus());
+        };
+    }
+
+    @Override
+    public Capture capture(Charge charge) {
+        try {
+            var id = idOf(charge);
+            var intent = calls.intent(stripe -> stripe.paymentIntents().capture(id));
+            return switch (intent.getStatus()) {
+                case "succeeded" -> new Captured();
+                case "canceled" -> new CaptureRefused("the authorisation has ended");
+                default -> new Unknown(intent.getStatus());
+            };
+        } catch (StripeCalls.Failure e) {
+            return new Unknown(e.reason());
+        }
+    }
+
+    @Override
+    public Release release(Charge charge) {
+        // No card is authorised before the id is stored.
+        if (charge.reference() == null) {
+            return new Released();
+        }
+        try {
+            var intent = cancel(charge.reference());
+            return switch (intent.getStatus()) {
+                case "canceled" -> new Released();
+                case "succeeded" -> new AlreadyCaptured();
+                default -> new Unknown(intent.getStatus());
+            };
+        } catch (StripeCalls.Failure e) {
+            return e.isMissing() ? new Released() : new Unknown(e.reason());
+        }
+    }
+
+    private PaymentIntent cancel(String id) {
+        return calls.intent(stripe -> stripe.paymentIntents().cancel(id));
+    }
+
+    @Override
+    public RefundAnswer refund(Charge charge, RefundRequest request) {
+        var params =
+                RefundCreateParams.builder()
+                        .setPaymentIntent(idOf(charge))
+                        .setAmount(StripeAmounts.toStripe(request.amount(), mode.currency()))
+                        .putMetadata(StripeRecords.PART, request.name())
+                        .putMetadata(StripeEvents.ORDER, charge.orderId().toString())
+                        .build();
+        var key = key(charge.orderId() + "/refund/" + request.name());
+        try {
+            return StripeRecords.answer(calls.send(stripe -> stripe.refunds().create(params, key)));
+        } catch (StripeCalls.Failure e) {
+            if (!(e.authorization() instanceof Declined)) {
+                return new Unknown(e.reason());
+            }
+            return switch (e.reason()) {
+                case "charge_not_refundable", "resource_missing" -> new RefundFailed(e.reason());
+                // Also if it is disputed or refunded: the next attempt looks at the payment first.
+                default -> new RefundRefused(e.reason());
+            };
+        }
+    }
+
+    @Override
+    public Found find(Charge charge) {
+        try {
+            return Optional.ofNullable(charge.reference())
+                    .flatMap(this::look)
+                    .map(intent -> StripeRecords.intent(intent, disputesOf(intent)))
+                    .orElseGet(NotKnown::new);
+        } catch (StripeCalls.Failure e) {
+            return new Unknown(e.reason());
+        }
+    }
+
+    @Override
+    public CardLookup cardOf(Charge charge) {
+        try {
+            return new CardFound(
+                    Optional.ofNullable(charge.reference())
+                            .flatMap(this::look)
+                            .map(PaymentIntent::getLatestChargeObject)
+                            .map(paid -> paid.getPaymentMethodDetails())
+                            .map(method -> method.getCard())
+                            .map(card -> card.getFingerprint())
+                            .orElse(null));
+        } catch (StripeCalls.Failure e) {
+            return new Unknown(e.reason());
+        }
+    }
+
+    private List<com.stripe.model.Dispute> disputesOf(PaymentIntent intent) {
+        var paid = intent.getLatestChargeObject();
+        if (paid == null || !paid.getDisputed()) {
+            return List.of();
+        }
+        var params = DisputeListParams.builder().setPaymentIntent(intent.getId()).build();
+        return calls.send(stripe -> stripe.disputes().list(params)).getData();
+    }
+
+    private static String idOf(Charge charge) {
+        return Objects.requireNonNull(charge.reference(), "the payment was not opened");
+    }
+
+    /// @return empty if Stripe does not know it under our keys
+    private Optional<PaymentIntent> look(String id) {
+        var params =
+                PaymentIntentRetrieveParams.builder().addExpand("latest_charge.refunds").build();
+        try {
+            return Optional.of(calls.send(stripe -> stripe.paymentIntents().retrieve(id, params)));
+        } catch (StripeCalls.Failure e) {
+            if (e.isMissing()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static RequestOptions key(String key) {
+        return RequestOptions.builder().setIdempotencyKey(key).build();
+    }
+
+    @Override
+    public LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
+        var created =
+                EventListParams.Created.builder()
+                        .setGte(from.getEpochSecond())
+                        .setLte(until.getEpochSecond())
+                        .build();
+        var params =
+                EventListParams.builder()
+                        .addAllType(StripeEvents.MONEY_MOVED)
+                        .setCreated(created)
+                        .setLimit(EVENTS_MAX)
+                        .setStartingAfter(cursor)
+                        .build();
+        try {
+            var events = calls.send(stripe -> stripe.events().list(params));
+            var entries =
+                    events.getData().stream()
+                            .map(event -> event.getDataObjectDeserializer().getRawJson())
+                            .flatMap(object -> StripeEvents.entry(object).stream())
+                            .toList();
+            return new LedgerPage(
+                    entries, events.getHasMore() ? events.getData().getLast().getId() : null);
+        } catch (StripeCalls.Failure e) {
+            throw new LedgerUnavailable(e.reason());
+        }
+    }
+
+    @Override
+    public Notice read(Map<String, String> headers, byte[] body) {
+        return StripeEvents.read(headers, body, webhookSecret, clock, this::aboutIntent);
+    }
+
+    private Notice aboutIntent(String id) {
+        try {
+            return look(id).flatMap(intent ->
+                            StripeEvents.orderId(
+                                    intent.getMetadata().getOrDefault(StripeEvents.ORDER, "")))
+                    .<Notice>map(order -> new About(order, null))
+                    .orElseGet(Irrelevant::new);
+        } catch (StripeCalls.Failure e) {
+            return new Unknown(e.reason());
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package com.winemall.order.payments.stripe;
+
+import com.stripe.model.PaymentIntent;
+import com.stripe.model.Refund;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.Found;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// What Stripe's records of a payment mean.
+final class StripeRecords {
+
+    /// Noted in a refund: the name of its request.
+    static final String PART = "part";
+
+    private StripeRecords() {}
+
+    /// @param intent with its latest charge, and the refunds of that
+    static Found intent(PaymentIntent intent, List<com.stripe.model.Dispute> disputes) {
+        var money = StripeEvents.money(intent.getStatus()).orElse(null);
+        if (money == null) {
+            return new Unknown(intent.getStatus());
+        }
+        // Stripe also calls an authorisation refunded that was released.
+        var paid = money == Money.CAPTURED ? intent.getLatestChargeObject() : null;
+        long refunded = paid == null ? 0 : paid.getAmountRefunded();
+        Map<String, RefundAnswer> refunds = new HashMap<>();
+        if (paid != null) {
+            for (var refund : paid.getRefunds().getData()) {
+                var name = refund.getMetadata() == null ? null : refund.getMetadata().get(PART);
+                if (name != null) {
+                    refunds.putIfAbsent(name, answer(refund));
+                }
+            }
+        }
+        var currency = intent.getCurrency();
+        return new Intent(
+                refunded == intent.getAmount() ? Money.RETURNED : money,
+                0,
+                intent.getId(),
+                StripeAmounts.fromStripe(intent.getAmount(), currency),
+                StripeAmounts.fromStripe(refunded, currency),
+                StripeEvents.mode(currency, intent.getLivemode()),
+                refunds,
+                disputes.stream().map(StripeRecords::dispute).toList());
+    }
+
+    static RefundAnswer answer(Refund refund) {
+        return switch (refund.getStatus()) {
+            case "succeeded" -> new Refunded();
+            case "failed", "canceled" ->
+                    new RefundFailed(
+                            Objects.requireNonNullElse(
+                                    refund.getFailureReason(), refund.getStatus()));
+            default -> new RefundPending();
+        };
+    }
+
+    private static Dispute dispute(com.stripe.model.Dispute dispute) {
+        // Stripe adds statuses; one that is not known holds the order.
+        var status =
+                switch (dispute.getStatus()) {
+                    case "won", "warning_closed" -> DisputeStatus.CLOSED;
+                    // A prevented dispute may have been resolved by giving the money back.
+                    case "prevented" ->
+                            dispute.getIsChargeRefundable()
+                                    ? DisputeStatus.CLOSED
+                                    : DisputeStatus.LOST;
+                    case "lost" -> DisputeStatus.LOST;
+                    default -> DisputeStatus.OPEN;
+                };
+        // It is 0 if the bank accepts no evidence.
+        var dueBy = dispute.getEvidenceDetails().getDueBy();
+        return new Dispute(
+                dispute.getId(),
+                status,
+                StripeAmounts.fromStripe(dispute.getAmount(), dispute.getCurrency()),
+                dispute.getReason(),
+                dueBy == null || dueBy == 0 ? null : Instant.ofEpochSecond(dueBy),
+                Instant.ofEpochSecond(dispute.getCreated()));
+    }
+}

@@ -1,0 +1,197 @@
+package com.winemall.order.payments.web;
+
+import static com.winemall.order.orders.web.OrderProblem.refused;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.PayOrder;
+import com.winemall.order.orders.core.PayOrder.Outcome;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.PaymentPage;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.payments.PayOrderHandler;
+import com.winemall.order.orders.PayerListener;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+
+@RestController
+class PaymentController {
+
+    private final PayOrderHandler paying;
+    private final PaymentProvider provider;
+    private final Orders orders;
+    private final PayerListener payers;
+
+    PaymentController(
+            PayOrderHandler paying, PaymentProvider provider, Orders orders, PayerListener payers) {
+        this.paying = paying;
+        this.provider = provider;
+        this.orders = orders;
+        this.payers = payers;
+    }
+
+    /// Says where the customer's browser goes to pay. What is charged is the order's total,
+    /// whatever amount the browser comes back with.
+    @Operation(summary = "Begin a payment at the provider's page")
+    @PostMapping("/api/orders/{id}/payment-sessions")
+    @ResponseStatus(HttpStatus.CREATED)
+    PaymentSession start(
+            Caller caller,
+            @PathVariable UUID id,
+            @Valid @RequestBody(required = false) @Nullable Start body,
+            HttpServletRequest request) {
+        var order =
+                orders.find(new OrderId(id))
+                        .filter(found -> found.customerId().equals(caller.id()))
+                        .orElseThrow(() -> OrderProblem.notFound(id));
+        paying.refusal(order)
+                .ifPresent(refusal -> {
+                    throw problem(refusal);
+                });
+        payers.paying(order, caller.mailbox());
+        if (body != null && body.termsVersion() != null) {
+            orders.rememberTerms(order.id(), body.termsVersion());
+        }
+        var charge = new Charge(order.id(), order.total(), 1, null);
+        return switch (provider.begin(charge, pageOf(order, request))) {
+            case PaymentPage(var url, var parameters) ->
+                    new PaymentSession(url, charge.amount(), parameters);
+            case NotDone _ -> throw problem(new Outcome.Unavailable(order));
+        };
+    }
+
+    /// The order's page, at the address by which the browser knows the shop.
+    private static URI pageOf(Order order, HttpServletRequest request) {
+        return ServletUriComponentsBuilder.fromRequestUri(request)
+                .replacePath("/orders/" + order.id())
+                .build()
+                .toUri();
+    }
+
+    /// Pays an order. The answer waits a few seconds for the capture; 202 means that it is still
+    /// under way.
+    @Operation(summary = "Pay an order")
+    @PostMapping("/api/orders/{id}/payment")
+    @ApiResponse(responseCode = "200", description = "PREPARING", useReturnTypeSchema = true)
+    @ApiResponse(responseCode = "202", description = "Still PAYING", useReturnTypeSchema = true)
+    ResponseEntity<OrderView> pay(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentRequest body) {
+        var command = new PayOrder(new OrderId(id), caller.id(), new PaymentToken(body.token()));
+        return switch (paying.handle(command)) {
+            case Outcome.Taken(var order) -> {
+                payers.paying(order, caller.mailbox());
+                yield taken(order);
+            }
+            case Outcome.Declined(var order, var reason) ->
+                    throw new ProblemException(
+                            OrderProblem.PAYMENT_DECLINED,
+                            "The card was declined: " + reason,
+                            Map.of("orderStatus", order.status(), "noMoneyMoved", true));
+            case Outcome.Rejected(var order, var reason) ->
+                    throw refused(
+                            OrderProblem.PAYMENT_DECLINED,
+                            "The payment does not count: "
+                                    + reason
+                                    + ". What was taken is returned when the order ends",
+                            order);
+            case Outcome.ActionRequired(var order, var url) ->
+                    throw new ProblemException(
+                            OrderProblem.PAYMENT_ACTION_REQUIRED,
+                            "Open the url, then pay again with the same token",
+                            Map.of("orderStatus", order.status(), "url", url));
+            case Outcome.Refusal refusal -> throw problem(refusal);
+            case Outcome.Busy _ ->
+                    throw new ProblemException(
+                            CommonProblem.SERVICE_UNAVAILABLE,
+                            "Many customers are paying. Try again in a moment");
+            case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
+        };
+    }
+
+    private static ResponseEntity<OrderView> taken(Order order) {
+        return switch (order.status()) {
+            case PREPARING, SHIPPING, DELIVERED, READY, COLLECTED ->
+                    ResponseEntity.ok(OrderView.of(order));
+            case PAYING -> ResponseEntity.status(HttpStatus.ACCEPTED).body(OrderView.of(order));
+            case NOTPAYED ->
+                    throw refused(
+                            OrderProblem.PAYMENT_DECLINED, "The payment did not go through", order);
+            case TIMEOUT ->
+                    throw refused(
+                            OrderProblem.PAYMENT_WINDOW_CLOSED,
+                            "The payment did not go through in time",
+                            order);
+            case PENDING, RESERVED, STOCK_OUT, CANCELLED ->
+                    throw problem(new Outcome.NotPayable(order));
+        };
+    }
+
+    private static ProblemException problem(Outcome.Refusal refusal) {
+        var order = refusal.order();
+        return switch (refusal) {
+            case Outcome.Unavailable _ ->
+                    refused(
+                            OrderProblem.PAYMENT_UNAVAILABLE,
+                            "The payment provider did not answer. Try again in a moment: an order is paid once at most",
+                            order);
+            case Outcome.WindowClosed _ ->
+                    refused(
+                            OrderProblem.PAYMENT_WINDOW_CLOSED,
+                            "The order could be paid until " + order.paymentDueAt(),
+                            order);
+            case Outcome.AddressMissing _ ->
+                    refused(
+                            OrderProblem.FULFILMENT_MISSING,
+                            "Say where it is to be sent: PUT /api/orders/{id}/fulfilment",
+                            order);
+            case Outcome.NotPayable _ -> {
+                var why = order.reason() == null ? "" : ", because of " + order.reason();
+                yield refused(
+                        OrderProblem.NOT_PAYABLE, "The order is " + order.status() + why, order);
+            }
+        };
+    }
+
+    /// @param termsVersion that the customer was shown, if the order began without a checkout
+    record Start(@Nullable @Size(min = 1, max = 40) String termsVersion) {}
+
+    /// @param amount in minor units
+    /// @param parameters for the script of the provider's window, if it needs one
+    record PaymentSession(
+            URI url,
+            long amount,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> parameters) {}
+
+    /// @param token of the payment provider
+    record PaymentRequest(@NotNull Method method, @NotBlank @Size(max = 2000) String token) {}
+
+    enum Method {
+        CARD
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package com.winemall.order.payments.web;
+
+import org.jspecify.annotations.NullMarked;

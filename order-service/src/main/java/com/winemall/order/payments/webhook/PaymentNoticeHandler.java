@@ -1,0 +1,128 @@
+package com.winemall.order.payments.webhook;
+
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.PayOrder;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.About;
+import com.winemall.order.orders.core.PaymentProvider.DisputeOpened;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.payments.PayOrderHandler;
+import com.winemall.order.payments.PaymentRefunds;
+import com.winemall.order.orders.Payments;
+import com.winemall.order.payments.dispute.DisputeHandler;
+import java.time.Clock;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Looks after a payment that the provider has reported. The report is only a reason to ask: a
+/// forged or repeated one changes nothing.
+@Component
+class PaymentNoticeHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(PaymentNoticeHandler.class);
+
+    private final PaymentProvider provider;
+    private final PayOrderHandler paying;
+    private final Payments payments;
+    private final PaymentRefunds refunds;
+    private final DisputeHandler disputes;
+    private final Orders orders;
+    private final OrderBatches batches;
+    private final Clock clock;
+
+    PaymentNoticeHandler(
+            PaymentProvider provider,
+            PayOrderHandler paying,
+            Payments payments,
+            PaymentRefunds refunds,
+            DisputeHandler disputes,
+            Orders orders,
+            OrderBatches batches,
+            Clock clock) {
+        this.provider = provider;
+        this.paying = paying;
+        this.payments = payments;
+        this.refunds = refunds;
+        this.disputes = disputes;
+        this.orders = orders;
+        this.batches = batches;
+        this.clock = clock;
+    }
+
+    /// @return whether it is settled; if not, the provider should report it again
+    boolean handle(About notice) {
+        var order = orders.find(notice.orderId()).orElse(null);
+        if (order == null) {
+            return true;
+        }
+        payments.askNow(order.id(), clock.instant());
+        refunds.lookNow(order.id());
+        if (!order.awaitsPayment()) {
+            return look(order);
+        }
+        var approved = notice.approved();
+        return approved == null || order.status() == OrderStatus.PAYING || pay(order, approved);
+    }
+
+    /// @return whether it is settled
+    boolean handle(DisputeOpened notice) {
+        if (!handle(new About(notice.orderId(), null))) {
+            return false;
+        }
+        batches.changeAll(
+                Set.of(notice.orderId()),
+                batch -> batch.all().forEach(it -> it.disputes().opened()));
+        return true;
+    }
+
+    /// As if the customer's browser had come back with the token.
+    private boolean pay(Order order, PaymentToken approved) {
+        var outcome = paying.handle(new PayOrder(order.id(), order.customerId(), approved));
+        log.atInfo()
+                .addKeyValue("orderId", order.id())
+                .addKeyValue("outcome", outcome.getClass().getSimpleName())
+                .log("approved payment confirmed after the provider's report");
+        return switch (outcome) {
+            case PayOrder.Outcome.Busy _ -> false;
+            // The window may have charged by itself. The next report finds the order paid, or
+            // ended.
+            case PayOrder.Outcome.Refusal refusal -> refusal.order().status() == OrderStatus.PAYING;
+            default -> true;
+        };
+    }
+
+    /// Looks for disputes, and for money that arrived after the order had ended.
+    private boolean look(Order order) {
+        var payment = payments.find(order.id()).orElse(null);
+        var charge =
+                payment == null ? new Charge(order.id(), order.total(), 1, null) : payment.charge();
+        var found = provider.find(charge);
+        if (found instanceof Intent intent) {
+            disputes.update(order.id(), intent.disputes());
+            if (order.status().isEnded() && intent.money() == Money.CAPTURED) {
+                return batches.change(order.id(), it -> settleLateCharge(it, intent)).orElseThrow();
+            }
+        }
+        return !(found instanceof Unknown);
+    }
+
+    private static boolean settleLateCharge(LockedOrder locked, Intent intent) {
+        boolean isSettled = locked.payment().reported(intent);
+        if (!locked.batch().paymentCalls().isEmpty()) {
+            log.atWarn()
+                    .addKeyValue("orderId", locked.order().id())
+                    .log("late charge will be refunded");
+        }
+        return isSettled;
+    }
+}

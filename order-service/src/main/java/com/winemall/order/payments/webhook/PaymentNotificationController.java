@@ -1,0 +1,66 @@
+package com.winemall.order.payments.webhook;
+
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.About;
+import com.winemall.order.orders.core.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.PaymentProvider.DisputeOpened;
+import com.winemall.order.orders.core.PaymentProvider.Irrelevant;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Receives the payment provider's webhooks.
+@RestController
+class PaymentNotificationController {
+
+    private static final byte[] NOTHING = {};
+
+    private final PaymentProvider provider;
+    private final PaymentNoticeHandler notices;
+
+    PaymentNotificationController(PaymentProvider provider, PaymentNoticeHandler notices) {
+        this.provider = provider;
+        this.notices = notices;
+    }
+
+    @Operation(summary = "Receive a signed webhook of the payment provider")
+    @SecurityRequirements
+    @PostMapping("/api/payments/notifications")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void receive(
+            @RequestHeader HttpHeaders headers,
+            @RequestBody(required = false) byte @Nullable [] body) {
+        Map<String, String> first = new HashMap<>();
+        headers.forEach(
+                (name, values) -> first.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
+        boolean isSettled =
+                switch (provider.read(first, body == null ? NOTHING : body)) {
+                    case About notice -> notices.handle(notice);
+                    case DisputeOpened notice -> notices.handle(notice);
+                    case Unknown _ -> false;
+                    case Irrelevant _ -> true;
+                    case BadSignature _ ->
+                            throw new ProblemException(
+                                    OrderProblem.BAD_SIGNATURE,
+                                    "The signature does not match the body, or is too old");
+                };
+        if (!isSettled) {
+            throw new ProblemException(
+                    OrderProblem.PAYMENT_UNAVAILABLE,
+                    "The payment could not be settled; send this again later");
+        }
+    }
+}

@@ -1,6 +1,0 @@
-/// Holds the paid orders of a release that one person may have placed with several accounts, until
-/// staff have looked at them.
-@NullMarked
-package com.winemall.order.review;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,202 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.EntryDecided;
+import com.winemall.firstcome.AdmissionResult;
+import com.winemall.firstcome.AdmissionService;
+import com.winemall.firstcome.Arrival;
+import com.winemall.firstcome.Attempt;
+import com.winemall.starter.FreshIds;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Admits customers to sale events. A refusal needs no database, unless the event is for earlier
+/// buyers: eligibility is checked first, and Redis decides the rest.
+@Component
+public class EnterEventHandler {
+
+    private static final String INELIGIBLE = "ineligible";
+
+    private final Eligibility eligibility;
+    private final SaleEvents events;
+    private final AdmissionService admissions;
+    private final EntryResults results;
+
+    private final FreshIds ids;
+    private final Clock clock;
+
+    EnterEventHandler(
+            Eligibility eligibility,
+            SaleEvents events,
+            AdmissionService admissions,
+            EntryResults results,
+            FreshIds ids,
+            Clock clock) {
+        this.eligibility = eligibility;
+        this.events = events;
+        this.admissions = admissions;
+        this.results = results;
+
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Waits until the entry is decided.
+    ///
+    /// @return empty if the customer is not eligible
+    public Optional<AdmissionResult> handle(EnterEvent entry) {
+        return forPool(List.of(entry)).test(entry)
+                ? Optional.of(
+                        told(entry, admissions.enter(entry.event().id().value(), arrival(entry))))
+                : refuse(entry);
+    }
+
+    /// Decides about entries of one event together, in their order.
+    ///
+    /// @return one for each entry; empty if its customer is not eligible
+    public List<Optional<Attempt>> handleAll(EventId event, List<EnterEvent> entries) {
+        var isForPool = forPool(entries);
+        var arrivals = entries.stream().filter(isForPool).map(this::arrival).toList();
+        var attempts = admissions.attempt(event.value(), arrivals).iterator();
+        return entries.stream()
+                .map(entry ->
+                        isForPool.test(entry)
+                                ? Optional.of(told(entry, attempts.next()))
+                                : refuse(entry).<Attempt>map(Attempt.Decided::new))
+                .toList();
+    }
+
+    /// Tells which of these entries of one event go on to its pool.
+    private Predicate<EnterEvent> forPool(List<EnterEvent> entries) {
+        var buyers = earlierBuyers(entries);
+        return entry ->
+                entry.event().status() == EventStatus.OPEN
+                        && isEligible(entry)
+                        && (isAccountAdmitted(entry) || buyers.contains(entry.customerId()));
+    }
+
+    private static boolean isAccountAdmitted(EnterEvent entry) {
+        return entry.event().plan().safeguards().admitsAccount(entry.confirmedAt());
+    }
+
+    /// Asks only about customers whose entry depends on it.
+    private Set<CustomerId> earlierBuyers(List<EnterEvent> entries) {
+        var asked =
+                entries.stream()
+                        .filter(it ->
+                                it.event().plan().safeguards().boughtBefore() != null
+                                        && !isAccountAdmitted(it))
+                        .map(EnterEvent::customerId)
+                        .toList();
+        return asked.isEmpty()
+                ? Set.of()
+                : events.buyersBefore(entries.getFirst().event().createdAt(), asked);
+    }
+
+    /// Returns empty if the event is open, and the customer is not eligible.
+    private Optional<AdmissionResult> refuse(EnterEvent entry) {
+        var status = entry.event().status();
+        if (status == EventStatus.OPEN) {
+            admissions.count(entry.event().id().value(), INELIGIBLE);
+            results.publish(result(entry, EntryOutcome.INELIGIBLE, null));
+            return Optional.empty();
+        }
+        return Optional.of(
+                told(
+                        entry,
+                        status.isOver()
+                                ? new AdmissionResult.Closed()
+                                : new AdmissionResult.NotOpen()));
+    }
+
+    private Attempt told(EnterEvent entry, Attempt attempt) {
+        return attempt instanceof Attempt.Decided(var answer)
+                ? new Attempt.Decided(told(entry, answer))
+                : attempt;
+    }
+
+    private boolean isEligible(EnterEvent entry) {
+        var event = entry.event();
+        return entry.period().includes(event.opensAt())
+                && eligibility.isEligible(entry.customerId(), event.id());
+    }
+
+    private Arrival arrival(EnterEvent entry) {
+        return new Arrival(
+                entry.customerId().value(),
+                ids.next(),
+                entry.key(),
+                entry.quantity(),
+                entry.ticket(),
+                entry.event().waves().of(entry.grade()),
+                entry.arrivedAt(),
+                entry.event().plan().safeguards().lottery());
+    }
+
+    /// What the customer is told, which is also published.
+    private AdmissionResult told(EnterEvent entry, AdmissionResult decided) {
+        var answer =
+                decided instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : decided;
+        var outcome = outcome(answer);
+        if (outcome != null) {
+            results.publish(result(entry, outcome, answer));
+        }
+        return answer;
+    }
+
+    /// Repeats the answer to a request whose first answer was lost before the event ended.
+    private AdmissionResult answerBeforeTheEnd(EnterEvent entry) {
+        if (entry.key() == null) {
+            return new AdmissionResult.Closed();
+        }
+        return switch (admissions.status(entry.event().id().value(), entry.customerId().value())) {
+            case AdmissionResult.Admitted(var admission, var again)
+                    when entry.key().equals(admission.request()) ->
+                    admission.quantity() == entry.quantity()
+                            ? new AdmissionResult.Admitted(admission, again)
+                            : new AdmissionResult.KeyReused();
+            case AdmissionResult.NotReady notReady -> notReady;
+            default -> new AdmissionResult.Closed();
+        };
+    }
+
+    private EntryDecided result(
+            EnterEvent entry, EntryOutcome outcome, @Nullable AdmissionResult answer) {
+        var admission =
+                answer instanceof AdmissionResult.Admitted(var admitted, _) ? admitted : null;
+        return new EntryDecided(
+                entry.event().id(),
+                entry.customerId(),
+                outcome.name(),
+                admission == null ? null : new OrderId(admission.reference()),
+                admission == null ? null : admission.number(),
+                clock.instant());
+    }
+
+    /// The result to publish; null if the request changed nothing.
+    private static @Nullable EntryOutcome outcome(AdmissionResult answer) {
+        return switch (answer) {
+            case AdmissionResult.Admitted(_, var again) -> again ? null : EntryOutcome.ADMITTED;
+            case AdmissionResult.Waiting(_, var again) -> again ? null : EntryOutcome.WAITING;
+            case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;
+            case AdmissionResult.SoldOut _ -> EntryOutcome.SOLD_OUT;
+            case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.EVENT_NOT_OPEN;
+            case AdmissionResult.Closed _ -> EntryOutcome.EVENT_CLOSED;
+            case AdmissionResult.InWaitingRoom _,
+                    AdmissionResult.InLottery _,
+                    AdmissionResult.TooMany _,
+                    AdmissionResult.KeyReused _,
+                    AdmissionResult.UnknownTicket _,
+                    AdmissionResult.NotReady _,
+                    AdmissionResult.Refused _ ->
+                    null;
+        };
+    }
+}

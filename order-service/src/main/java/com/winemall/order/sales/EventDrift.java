@@ -1,0 +1,44 @@
+package com.winemall.order.sales;
+
+import com.winemall.firstcome.PoolAudit;
+import com.winemall.firstcome.PoolAudits;
+import com.winemall.starter.audit.Check;
+import com.winemall.starter.audit.Comparison;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+
+/// Compares the unit counts of open events in Redis with those in the database.
+@Component
+class EventDrift implements Comparison {
+
+    private static final String NAME =
+            "Redis and PostgreSQL agree on the units of every open event";
+
+    private final SaleEvents events;
+    private final PoolAudits audits;
+
+    EventDrift(SaleEvents events, PoolAudits audits) {
+        this.events = events;
+        this.audits = audits;
+    }
+
+    @Override
+    public Check compare() {
+        try {
+            var drifting =
+                    events.withOpenPools().stream()
+                            .flatMap(event -> audits.audit(event.id().value()).stream())
+                            .filter(audit -> audit.drift() != 0)
+                            .map(EventDrift::text)
+                            .toList();
+            return Check.of(NAME, drifting, drifting.size());
+        } catch (DataAccessException e) {
+            return new Check(NAME, false, "cannot be checked: " + e.getMessage());
+        }
+    }
+
+    private static String text(PoolAudit audit) {
+        return "%s differs by %d: %s, %s"
+                .formatted(audit.poolId(), audit.drift(), audit.redis(), audit.database());
+    }
+}

@@ -1,0 +1,68 @@
+package com.winemall.order.sales.allocation;
+
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.allocation.LogEntry.Action;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// An allocation as staff see it.
+///
+/// @param available units there were when too many were requested
+/// @param totals absent in lists
+record AllocationView(
+        EventId id,
+        String name,
+        ProductId productId,
+        int quantity,
+        @Nullable Long price,
+        Instant startsAt,
+        Instant endsAt,
+        Leftover leftover,
+        AllocationStatus status,
+        @Nullable Integer available,
+        @Nullable AllocationTotals totals) {
+
+    static AllocationView of(Allocation allocation, @Nullable Holdings holdings) {
+        var plan = allocation.plan();
+        return new AllocationView(
+                allocation.id(),
+                plan.name(),
+                plan.productId(),
+                plan.quantity(),
+                plan.price(),
+                plan.startsAt(),
+                plan.endsAt(),
+                allocation.leftover(),
+                allocation.status(),
+                allocation.shortOf(),
+                holdings == null ? null : AllocationTotals.of(allocation, holdings));
+    }
+
+    /// In units, without orders that have ended.
+    ///
+    /// @param free what staff can give; once it is closed, what no order has
+    record AllocationTotals(
+            int customers,
+            int listed,
+            int taken,
+            int wished,
+            int granted,
+            int given,
+            int paid,
+            int free) {
+
+        static AllocationTotals of(Allocation allocation, Holdings holdings) {
+            var shares = holdings.shares();
+            return new AllocationTotals(
+                    shares.size(),
+                    holdings.listed(),
+                    holdings.units(it -> it.isLive() && it.action() == Action.TAKEN),
+                    shares.stream().mapToInt(Share::wished).sum(),
+                    holdings.units(it -> it.isLive() && it.action() == Action.GRANTED),
+                    holdings.units(it -> it.isLive() && it.action() == Action.GIVEN),
+                    holdings.units(it -> it.state() == Draw.State.PAID),
+                    holdings.free(allocation));
+        }
+    }
+}

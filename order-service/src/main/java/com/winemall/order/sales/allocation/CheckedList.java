@@ -1,0 +1,144 @@
+package com.winemall.order.sales.allocation;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.EventPlan;
+import com.winemall.order.shop.Members.Member;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// A merchant's list, with the member of each row or what is wrong with it.
+record CheckedList(List<CheckedRow> rows) {
+
+    /// Every change of an allocation reads its whole list.
+    static final int ROWS_MAX = 5_000;
+
+    private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,64}@[!-~]{1,189}");
+
+    /// @param lookUp finds the members with these addresses
+    static CheckedList of(List<ListFile.Row> rows, Function<Set<String>, List<Member>> lookUp) {
+        if (rows.size() > ROWS_MAX) {
+            throw ProblemException.invalid("body", "must have at most " + ROWS_MAX + " rows");
+        }
+        var addresses =
+                rows.stream()
+                        .map(ListFile.Row::email)
+                        .filter(ADDRESS.asMatchPredicate())
+                        .collect(Collectors.toSet());
+        Map<String, Member> members = new HashMap<>();
+        lookUp.apply(addresses).forEach(member -> members.put(key(member.email()), member));
+
+        Set<String> seen = new HashSet<>();
+        List<CheckedRow> checked = new ArrayList<>();
+        for (var row : rows) {
+            var member = members.get(key(row.email()));
+            checked.add(
+                    new CheckedRow(
+                            row.number(),
+                            row.email(),
+                            row.quantity(),
+                            member == null ? null : member.id(),
+                            member == null ? null : member.name(),
+                            fault(row, member, seen.add(key(row.email())))));
+        }
+        return new CheckedList(checked);
+    }
+
+    private static String key(String email) {
+        return email.toLowerCase(Locale.ROOT);
+    }
+
+    private static @Nullable Fault fault(ListFile.Row row, @Nullable Member member, boolean isNew) {
+        if (!ADDRESS.matcher(row.email()).matches()) {
+            return Fault.NO_ADDRESS;
+        }
+        if (member == null) {
+            return Fault.NO_MEMBER;
+        }
+        // Anybody can sign up with another person's address.
+        if (!member.emailConfirmed()) {
+            return Fault.NOT_CONFIRMED;
+        }
+        if (!isNew) {
+            return Fault.REPEATED;
+        }
+        var quantity = row.quantity();
+        return quantity == null || quantity < 0 || quantity > EventPlan.PER_CUSTOMER_MAX
+                ? Fault.NO_QUANTITY
+                : null;
+    }
+
+    /// @throws ProblemException with all rows that are wrong
+    SequencedMap<CustomerId, Integer> quantities() {
+        List<InvalidRow> errors = new ArrayList<>();
+        SequencedMap<CustomerId, Integer> quantities = new LinkedHashMap<>();
+        for (var row : rows) {
+            var fault = row.fault();
+            if (fault == null) {
+                quantities.put(
+                        Objects.requireNonNull(row.customerId()),
+                        Objects.requireNonNull(row.quantity()));
+            } else {
+                errors.add(new InvalidRow(row.row(), fault.field, fault.message));
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw invalid(errors);
+        }
+        return quantities;
+    }
+
+    /// @param index in [#rows]
+    ProblemException lessThanTaken(int index, int taken) {
+        var message = "must be at least " + taken + ", which the customer has taken";
+        return invalid(List.of(new InvalidRow(rows.get(index).row(), "quantity", message)));
+    }
+
+    private static ProblemException invalid(List<InvalidRow> errors) {
+        return new ProblemException(
+                CommonProblem.INVALID_REQUEST,
+                "Nothing has changed. Correct the rows listed in errors",
+                Map.of("errors", errors));
+    }
+
+    /// @param row from 1
+    /// @param fault absent if the row can be used
+    record CheckedRow(
+            int row,
+            String email,
+            @Nullable Integer quantity,
+            @Nullable CustomerId customerId,
+            @Nullable String name,
+            @Nullable Fault fault) {}
+
+    enum Fault {
+        NO_ADDRESS("email", "must be an e-mail address"),
+        NO_MEMBER("email", "must be the address of a member"),
+        NOT_CONFIRMED("email", "must have been confirmed by the member"),
+        REPEATED("email", "must not be in an earlier row"),
+        NO_QUANTITY("quantity", "must be one whole number from 0 to 999");
+
+        final String field;
+        final String message;
+
+        Fault(String field, String message) {
+            this.field = field;
+            this.message = message;
+        }
+    }
+
+    private record InvalidRow(int row, String field, String message) {}
+}

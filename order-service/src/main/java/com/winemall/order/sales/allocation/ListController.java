@@ -1,0 +1,298 @@
+package com.winemall.order.sales.allocation;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.shop.Holidays;
+import com.winemall.order.sales.EventPlan;
+import com.winemall.order.sales.allocation.Allocations.LoggedAction;
+import com.winemall.order.sales.allocation.ShareView.ShareOrder;
+import com.winemall.order.shop.Members;
+import com.winemall.order.shop.Members.Member;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CsvWriter;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
+
+/// The list of an allocation, for staff. Members are looked up before a transaction begins.
+@RestController
+@RequestMapping("/api/events/{id}/allocations")
+class ListController {
+
+    private static final String CSV = "text/csv";
+    private static final String HEADER =
+            "email,name,quantity,taken,declined,wished,granted,given,paid";
+
+    private final Allocations allocations;
+    private final AllocationRequests requests;
+    private final Members members;
+    private final Idempotency idempotency;
+    private final Clock clock;
+    private final Holidays closures;
+
+    ListController(
+            Allocations allocations,
+            AllocationRequests requests,
+            Members members,
+            Idempotency idempotency,
+            Clock clock,
+            Holidays closures) {
+        this.closures = closures;
+        this.allocations = allocations;
+        this.requests = requests;
+        this.members = members;
+        this.idempotency = idempotency;
+        this.clock = clock;
+    }
+
+    /// Who has what, in the order of the list.
+    @GetMapping
+    List<ListedShare> shares(@PathVariable UUID id, HttpServletRequest request) {
+        var holdings = allocations.holdings(requests.get(id).id(), null);
+        var known = byId(holdings.shares().stream().map(Share::customerId).toList(), request);
+        return holdings.shares().stream()
+                .map(share -> {
+                    var member = known.get(share.customerId());
+                    return new ListedShare(
+                            share.customerId(),
+                            member == null ? null : member.email(),
+                            member == null ? null : member.name(),
+                            ShareView.of(share, holdings));
+                })
+                .toList();
+    }
+
+    @Operation(summary = "Get the list of an allocation")
+    @GetMapping(produces = CSV)
+    ResponseEntity<StreamingResponseBody> download(
+            @PathVariable UUID id, HttpServletRequest request) {
+        var rows = shares(id, request);
+        return CsvWriter.download(
+                "allocation.csv",
+                out -> {
+                    var file = new CsvWriter(out, HEADER);
+                    for (var row : rows) {
+                        var share = row.share();
+                        file.row(
+                                row.email(),
+                                row.name(),
+                                share.quantity(),
+                                share.taken(),
+                                share.declined(),
+                                share.wished(),
+                                share.granted(),
+                                share.given(),
+                                share.paid());
+                    }
+                    file.flush();
+                });
+    }
+
+    @Operation(summary = "Replace the list of an allocation")
+    @PutMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
+    AllocationView replace(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @RequestBody List<@Nullable NewShare> body) {
+        List<ListFile.Row> rows = new ArrayList<>();
+        for (var share : body) {
+            rows.add(
+                    new ListFile.Row(
+                            rows.size() + 1,
+                            share == null ? "" : Objects.toString(share.email(), "").strip(),
+                            share == null ? null : share.quantity()));
+        }
+        return set(id, check(id, rows, request), caller);
+    }
+
+    @PutMapping(consumes = CSV)
+    AllocationView upload(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @RequestBody byte[] file) {
+        var rows = ListFile.read(file);
+        if (rows.isEmpty()) {
+            throw ProblemException.invalid("body", "must have a row with an address");
+        }
+        return set(id, check(id, rows, request), caller);
+    }
+
+    /// How a file is read, and who the customers are. Changes nothing.
+    @Operation(summary = "Check a list for an allocation without saving it")
+    @PostMapping(path = "/preview", consumes = CSV)
+    CheckedList preview(
+            HttpServletRequest request, @PathVariable UUID id, @RequestBody byte[] file) {
+        return check(id, ListFile.read(file), request);
+    }
+
+    private CheckedList check(UUID id, List<ListFile.Row> rows, HttpServletRequest request) {
+        requests.get(id);
+        return CheckedList.of(rows, emails -> members.withEmails(emails, authorization(request)));
+    }
+
+    private AllocationView set(UUID id, CheckedList list, Caller caller) {
+        var quantities = list.quantities();
+        return requests.change(
+                id,
+                locked -> {
+                    var refusal = locked.setList(quantities, caller.name());
+                    if (refusal.orElse(null) instanceof Refusal.LessThanTaken(int row, int taken)) {
+                        throw list.lessThanTaken(row, taken);
+                    }
+                    AllocationProblem.requireNone(refusal);
+                    return AllocationView.of(locked.current(), locked.holdings());
+                });
+    }
+
+    /// A list from what customers have bought. Changes nothing.
+    ///
+    /// @param perCustomer the most that one customer gets
+    @Operation(summary = "Suggest a list from what customers have bought")
+    @GetMapping("/suggestion")
+    SuggestedList suggest(
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @RequestParam(defaultValue = "24") @Min(1) @Max(120) int months,
+            @RequestParam(defaultValue = "6") @Min(1) @Max(EventPlan.PER_CUSTOMER_MAX)
+                    int perCustomer) {
+        var allocation = requests.get(id);
+        int units =
+                allocation.plan().quantity() - allocations.holdings(allocation.id(), null).given();
+        var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
+        var all = allocations.buyers(since, CheckedList.ROWS_MAX);
+        var known = byId(all.stream().map(Suggestion.Buyer::customerId).toList(), request);
+        known.values().removeIf(member -> !member.emailConfirmed());
+        var buyers = all.stream().filter(it -> known.containsKey(it.customerId())).toList();
+
+        var shares = Suggestion.divide(units, buyers, perCustomer);
+        List<SuggestedShare> rows = new ArrayList<>();
+        for (int i = 0; i < shares.length && shares[i] > 0; i++) {
+            var member = Objects.requireNonNull(known.get(buyers.get(i).customerId()));
+            rows.add(
+                    new SuggestedShare(
+                            member.email(), member.name(), shares[i], buyers.get(i).spent()));
+        }
+        var rule =
+                ("%d units in proportion to what each customer has paid in the last %d months, less"
+                                + " refunds; at most %d each")
+                        .formatted(units, months, perCustomer);
+        return new SuggestedList(rule, rows);
+    }
+
+    /// Places an order for a customer, of units that no share and no order has.
+    @Operation(summary = "Give a customer bottles of an allocation")
+    @PostMapping("/grants")
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = ShareOrder.class)))
+    ResponseEntity<?> give(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewGrant body) {
+        closures.requireOpen();
+        var member =
+                members.withEmails(List.of(body.email().strip()), authorization(request)).stream()
+                        .filter(Member::emailConfirmed)
+                        .findAny()
+                        .orElseThrow(() ->
+                                ProblemException.invalid(
+                                        "email", "must be the confirmed address of a member"));
+        requests.requireAdult(member.adult(), "The customer's age has not been checked");
+        return idempotency.once(
+                caller,
+                request,
+                body,
+                () -> {
+                    var draw =
+                            AllocationProblem.placed(
+                                    requests.change(
+                                            id,
+                                            it ->
+                                                    it.give(
+                                                            member.id(),
+                                                            body.quantity(),
+                                                            caller.name())));
+                    return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
+                            .body(ShareOrder.of(draw));
+                });
+    }
+
+    /// Newest first.
+    @Operation(summary = "List what has happened in an allocation")
+    @GetMapping("/log")
+    PageOf<LoggedAction> log(@PathVariable UUID id, @Valid Paging paging) {
+        paging.refuseAfter();
+        var allocation = requests.get(id);
+        return PageOf.of(allocations.log(allocation.id(), paging), paging, allocation.logged());
+    }
+
+    private Map<CustomerId, Member> byId(List<CustomerId> ids, HttpServletRequest request) {
+        Map<CustomerId, Member> found = new HashMap<>();
+        members.withIds(ids, authorization(request)).forEach(it -> found.put(it.id(), it));
+        return found;
+    }
+
+    private static String authorization(HttpServletRequest request) {
+        return request.getHeader(HttpHeaders.AUTHORIZATION);
+    }
+
+    /// [CheckedList] checks it, so that all errors name their rows.
+    ///
+    /// @param quantity 0 for a customer who can only wish
+    record NewShare(String email, Integer quantity) {}
+
+    record NewGrant(
+            @NotBlank @Size(max = 254) String email,
+            @NotNull @Min(1) @Max(EventPlan.PER_CUSTOMER_MAX) Integer quantity) {}
+
+    /// @param email absent for a former customer
+    record ListedShare(
+            CustomerId customerId,
+            @Nullable String email,
+            @Nullable String name,
+            @JsonUnwrapped ShareView share) {}
+
+    record SuggestedList(String rule, List<SuggestedShare> rows) {}
+
+    /// @param spent in minor units
+    record SuggestedShare(String email, String name, int quantity, long spent) {}
+}

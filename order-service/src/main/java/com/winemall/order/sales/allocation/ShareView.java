@@ -1,0 +1,48 @@
+package com.winemall.order.sales.allocation;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.sales.allocation.LogEntry.Action;
+import java.util.List;
+
+/// What a customer has of an allocation, without orders that have ended.
+///
+/// @param quantity of the share
+/// @param taken of the share
+/// @param granted of the wish
+/// @param given by hand
+record ShareView(
+        int quantity,
+        int taken,
+        boolean declined,
+        int wished,
+        int granted,
+        int given,
+        List<ShareOrder> orders) {
+
+    static ShareView of(Share share, Holdings holdings) {
+        var customer = share.customerId();
+        int taken = holdings.ordered(customer, Action.TAKEN);
+        return new ShareView(
+                share.removed() ? taken : share.quantity(),
+                taken,
+                share.declined(),
+                share.wished(),
+                holdings.ordered(customer, Action.GRANTED),
+                holdings.ordered(customer, Action.GIVEN),
+                holdings.drawsOf(customer).stream()
+                        .filter(Draw::isLive)
+                        .map(ShareOrder::of)
+                        .toList());
+    }
+
+    int paid() {
+        return orders.stream().filter(ShareOrder::paid).mapToInt(ShareOrder::quantity).sum();
+    }
+
+    record ShareOrder(OrderId orderId, int quantity, boolean paid) {
+
+        static ShareOrder of(Draw draw) {
+            return new ShareOrder(draw.orderId(), draw.quantity(), draw.state() == Draw.State.PAID);
+        }
+    }
+}

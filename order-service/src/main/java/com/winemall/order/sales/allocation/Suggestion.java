@@ -1,0 +1,37 @@
+package com.winemall.order.sales.allocation;
+
+import com.winemall.contracts.CustomerId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+
+/// Divides units among customers in proportion to what they have spent, as seats are divided among
+/// parties (Sainte-Laguë).
+final class Suggestion {
+
+    private Suggestion() {}
+
+    /// @param buyers the highest amount first, which also wins a tie
+    /// @return the units of each buyer; fewer than `units` in all if every buyer has `most`
+    static int[] divide(int units, List<Buyer> buyers, int most) {
+        var shares = new int[buyers.size()];
+        var next =
+                new PriorityQueue<Integer>(
+                        Comparator.<Integer>comparingDouble(
+                                        i -> -buyers.get(i).spent() / (2.0 * shares[i] + 1))
+                                .thenComparingInt(i -> i));
+        IntStream.range(0, shares.length).forEach(next::add);
+        for (int left = units; left > 0 && !next.isEmpty(); left--) {
+            int buyer = next.remove();
+            shares[buyer]++;
+            if (shares[buyer] < most) {
+                next.add(buyer);
+            }
+        }
+        return shares;
+    }
+
+    /// @param spent in minor units
+    record Buyer(CustomerId customerId, long spent) {}
+}

@@ -1,0 +1,8 @@
+/// Limited sales: releases, which are first come, first served, and allocations to the customers on
+/// a list. The rules are in `core`, and [com.winemall.order.sales.SaleChanges] applies them.
+@ApplicationModule(allowedDependencies = {"orders :: *", "orders", "live", "shop"})
+@NullMarked
+package com.winemall.order.sales;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

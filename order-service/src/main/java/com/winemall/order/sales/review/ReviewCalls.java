@@ -1,0 +1,93 @@
+package com.winemall.order.sales.review;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.CardFound;
+import com.winemall.order.orders.core.PaymentSteps;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.starter.timer.LeasedCalls;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Asks the provider for the card of a paid order, compares the order with the others of its
+/// release, and holds all that match. An order is compared after its commit, so of two that are
+/// paid at the same moment, at least one finds the other.
+@Component
+class ReviewCalls extends LeasedCalls<Reviews.Due> {
+
+    private static final Logger log = LoggerFactory.getLogger(ReviewCalls.class);
+
+    /// Few, because the payments of the same release need the provider more urgently.
+    private static final int CALLS_MAX = 8;
+
+    private static final Duration LEASE = Duration.ofSeconds(30);
+
+    private final Reviews reviews;
+    private final PaymentSteps.Attempts payments;
+    private final PaymentProvider provider;
+    private final OrderBatches batches;
+
+    ReviewCalls(
+            Reviews reviews,
+            PaymentSteps.Attempts payments,
+            PaymentProvider provider,
+            OrderBatches batches,
+            Clock clock) {
+        super("order-reviews", CALLS_MAX, LEASE, clock);
+        this.reviews = reviews;
+        this.payments = payments;
+        this.provider = provider;
+        this.batches = batches;
+    }
+
+    @Override
+    protected List<Reviews.Due> lease(Instant now, Instant until, int max) {
+        return reviews.lease(now, until, max);
+    }
+
+    @Override
+    protected Object idOf(Reviews.Due due) {
+        return due.orderId();
+    }
+
+    /// The other traits are compared even while the provider does not answer.
+    @Override
+    protected void call(Reviews.Due due) {
+        boolean isCardKnown = due.isCardKnown() || lookUpCard(due);
+        holdRelated(due.orderId());
+        if (isCardKnown) {
+            reviews.done(due);
+        }
+    }
+
+    private boolean lookUpCard(Reviews.Due due) {
+        var answer = provider.cardOf(payments.find(due.orderId()).orElseThrow().charge());
+        if (answer instanceof CardFound(var fingerprint)) {
+            reviews.noteCard(due, fingerprint);
+            return true;
+        }
+        log.atWarn()
+                .addKeyValue("orderId", due.orderId())
+                .log("card not looked up; will be retried");
+        return false;
+    }
+
+    private void holdRelated(OrderId order) {
+        Set<OrderId> related = new HashSet<>(reviews.relatedTo(order));
+        if (!related.isEmpty()) {
+            related.add(order);
+            batches.changeAll(
+                    related,
+                    batch ->
+                            reviews.uncleared(related)
+                                    .forEach(id -> batch.get(id).fulfilment().holdForReview()));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package com.winemall.order.sales.review;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.EventCache;
+import com.winemall.order.sales.web.EventProblem;
+import com.winemall.order.shop.Members;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.starter.web.Caller;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Shows staff the related orders of a release. They clear those of a family, and cancel the others
+/// like any order.
+@RestController
+class ReviewController {
+
+    private static final Logger log = LoggerFactory.getLogger(ReviewController.class);
+
+    private final Reviews reviews;
+    private final EventCache events;
+    private final Orders orders;
+    private final OrderBatches batches;
+    private final Members members;
+
+    ReviewController(
+            Reviews reviews,
+            EventCache events,
+            Orders orders,
+            OrderBatches batches,
+            Members members) {
+        this.reviews = reviews;
+        this.events = events;
+        this.orders = orders;
+        this.batches = batches;
+        this.members = members;
+    }
+
+    /// Groups with an order on hold come first.
+    @Operation(summary = "List the groups of related orders of a release")
+    @GetMapping("/api/events/{id}/reviews")
+    List<ReviewGroup> groups(@PathVariable UUID id, HttpServletRequest request) {
+        var event = events.find(new EventId(id)).orElseThrow(() -> EventProblem.notFound(id));
+        var rows = reviews.of(event.id());
+        var found =
+                orders
+                        .findAll(
+                                rows.stream().map(Reviews.Row::orderId).collect(Collectors.toSet()))
+                        .stream()
+                        .collect(Collectors.toMap(Order::id, order -> order));
+        var groups = RelatedOrders.among(rows, found);
+        var customers =
+                groups.stream()
+                        .flatMap(it -> it.rows().stream())
+                        .map(row -> Objects.requireNonNull(found.get(row.orderId())).customerId())
+                        .collect(Collectors.toSet());
+        var people =
+                members.withIds(customers, request.getHeader(HttpHeaders.AUTHORIZATION)).stream()
+                        .collect(Collectors.toMap(Members.Member::id, member -> member));
+        return groups.stream()
+                .map(group ->
+                        new ReviewGroup(
+                                group.shared(),
+                                group.rows().stream()
+                                        .map(row ->
+                                                ReviewedOrder.of(
+                                                        Objects.requireNonNull(
+                                                                found.get(row.orderId())),
+                                                        row,
+                                                        people))
+                                        .toList()))
+                .sorted(
+                        Comparator.comparing(
+                                group -> group.orders().stream().noneMatch(ReviewedOrder::held)))
+                .toList();
+    }
+
+    /// Repeating it is safe. Other holds of the order stay.
+    @Operation(summary = "Let an order go that is held for review")
+    @PostMapping("/api/orders/{id}/clearance")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void clear(Caller caller, @PathVariable UUID id) {
+        var cleared =
+                batches.change(
+                        new OrderId(id),
+                        it -> {
+                            reviews.clear(it.order().id(), caller.name());
+                            return it.fulfilment().endReview();
+                        });
+        if (cleared.isEmpty()) {
+            throw OrderProblem.notFound(id);
+        }
+        log.atInfo()
+                .addKeyValue("orderId", id)
+                .addKeyValue("callerId", caller.id())
+                .log("order cleared");
+    }
+
+    record ReviewGroup(Set<Trait> shared, List<ReviewedOrder> orders) {}
+
+    /// @param email absent if the account was deleted, as is the name
+    /// @param address absent unless the order is delivered
+    /// @param held whether it waits for a decision of staff
+    /// @param clearedBy the name of the member of staff who has let it go
+    record ReviewedOrder(
+            OrderId id,
+            CustomerId customerId,
+            @Nullable String name,
+            @Nullable String email,
+            Fulfilment.@Nullable Address address,
+            int quantity,
+            OrderStatus status,
+            boolean held,
+            @Nullable String clearedBy) {
+
+        static ReviewedOrder of(
+                Order order, Reviews.Row row, Map<CustomerId, Members.Member> people) {
+            var member = people.get(order.customerId());
+            var fulfilment = order.fulfilment();
+            return new ReviewedOrder(
+                    order.id(),
+                    order.customerId(),
+                    member == null ? null : member.name(),
+                    member == null ? null : member.email(),
+                    fulfilment == null ? null : fulfilment.address(),
+                    order.units(),
+                    order.status(),
+                    RelatedOrders.isHeld(order),
+                    row.clearedBy());
+        }
+    }
+}

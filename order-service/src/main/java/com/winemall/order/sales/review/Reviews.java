@@ -1,0 +1,248 @@
+package com.winemall.order.sales.review;
+
+import com.winemall.order.orders.PayerListener;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.EventCache;
+import com.winemall.order.orders.OrderBatchListener;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Repository;
+
+/// The table `order_review`. Each change of a paid order of a reviewed release makes its row due
+/// for [ReviewCalls].
+@Repository
+class Reviews implements OrderBatchListener, PayerListener {
+
+    /// Longer than the orders of a release take to leave the shop.
+    private static final Duration KEPT_FOR = Duration.ofDays(90);
+
+    /// Each paid order with each order of another customer that it has something in common with.
+    private static final String MATCHES =
+            """
+            from order_review one
+            join order_review other
+              on other.event_id = one.event_id and other.customer_id <> one.customer_id
+             and other.paid
+             and (other.mailbox = one.mailbox or other.phone = one.phone
+                  or other.address = one.address or other.card = one.card)
+            where one.paid
+            """;
+
+    private final JdbcClient jdbc;
+    private final EventCache events;
+    private final Clock clock;
+
+    Reviews(JdbcClient jdbc, EventCache events, Clock clock) {
+        this.jdbc = jdbc;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    private boolean isReviewed(Order order) {
+        var event = order.eventId();
+        return event != null
+                && events.find(event)
+                        .filter(it -> it.plan().safeguards().reviewed() != null)
+                        .isPresent();
+    }
+
+    /// Stores the mailbox if the order belongs to a reviewed release.
+    @Override
+    public void paying(Order order, @Nullable String mailbox) {
+        if (mailbox == null || !isReviewed(order)) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        insert into order_review (order_id, event_id, customer_id, mailbox, created_at)
+                        values (:order, :event, :customer, :mailbox, :now)
+                        on conflict (order_id) do update
+                        set mailbox = excluded.mailbox, revision = order_review.revision + 1,
+                            due_at = case when order_review.paid then excluded.created_at end
+                        where order_review.mailbox is null
+                        """)
+                .param("order", order.id().value())
+                .param("event", eventOf(order).value())
+                .param("customer", order.customerId().value())
+                .param("mailbox", Trait.hash(eventOf(order), mailbox))
+                .param("now", utc(clock.instant()))
+                .update();
+    }
+
+    /// An order that staff have cleared is reviewed again if it gets another address or phone
+    /// number.
+    @Override
+    public void stored(OrderBatch batch) {
+        var orders =
+                batch.changedOrders().stream()
+                        .filter(it -> isPaid(it.status()) || isPaid(it.statusBefore()))
+                        .filter(this::isReviewed)
+                        .toList();
+        if (orders.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        insert into order_review as review
+                            (order_id, event_id, customer_id, phone, address, paid, due_at, created_at)
+                        select *, :now::timestamptz, :now::timestamptz
+                        from unnest(:orders::uuid[], :events::uuid[], :customers::uuid[],
+                                    :phones::text[], :addresses::text[], :paid)
+                        on conflict (order_id) do update
+                        set phone = excluded.phone, address = excluded.address, paid = excluded.paid,
+                            due_at = excluded.due_at, revision = review.revision + 1,
+                            cleared_by = case when (review.phone, review.address)
+                                                   is not distinct from (excluded.phone, excluded.address)
+                                              then review.cleared_by end
+                        """)
+                .param("orders", texts(orders, Order::id))
+                .param("events", texts(orders, Order::eventId))
+                .param("customers", texts(orders, Order::customerId))
+                .param("phones", texts(orders, it -> Trait.phoneOf(eventOf(it), addressOf(it))))
+                .param(
+                        "addresses",
+                        texts(orders, it -> Trait.addressOf(eventOf(it), addressOf(it))))
+                .param("paid", booleans(orders, it -> isPaid(it.status())))
+                .param("now", utc(clock.instant()))
+                .update();
+    }
+
+    private static boolean isPaid(OrderStatus status) {
+        return status == OrderStatus.PREPARING || status == OrderStatus.READY || status.hasLeft();
+    }
+
+    private static EventId eventOf(Order order) {
+        return Objects.requireNonNull(order.eventId());
+    }
+
+    private static Fulfilment.@Nullable Address addressOf(Order order) {
+        var fulfilment = order.fulfilment();
+        return fulfilment == null ? null : fulfilment.address();
+    }
+
+    List<Due> lease(Instant now, Instant until, int max) {
+        return jdbc.sql(
+                        """
+                        update order_review
+                        set due_at = :until
+                        where order_id in (select order_id
+                                           from order_review
+                                           where due_at <= :now
+                                           order by due_at
+                                           limit :max
+                                           for update skip locked)
+                        returning order_id, event_id, card_is_known, revision
+                        """)
+                .param("now", utc(now))
+                .param("until", utc(until))
+                .param("max", max)
+                .query((row, _) ->
+                        new Due(
+                                new OrderId(row.getObject("order_id", UUID.class)),
+                                new EventId(row.getObject("event_id", UUID.class)),
+                                row.getBoolean("card_is_known"),
+                                row.getLong("revision")))
+                .list();
+    }
+
+    /// @param fingerprint null if the order has no card to compare
+    void noteCard(Due due, @Nullable String fingerprint) {
+        jdbc.sql(
+                        "update order_review set card = :card, card_is_known = true where order_id = :order")
+                .param("order", due.orderId().value())
+                .param("card", fingerprint == null ? null : Trait.hash(due.eventId(), fingerprint))
+                .update();
+    }
+
+    /// The row stays due if its order has changed since it was leased.
+    void done(Due due) {
+        jdbc.sql(
+                        "update order_review set due_at = null where order_id = :order and revision = :revision")
+                .param("order", due.orderId().value())
+                .param("revision", due.revision())
+                .update();
+    }
+
+    /// The orders that this one has something in common with.
+    Set<OrderId> relatedTo(OrderId order) {
+        return jdbc.sql("select other.order_id " + MATCHES + "and one.order_id = :order")
+                .param("order", order.value())
+                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .set();
+    }
+
+    /// Call it with the orders locked, because staff clear an order under its lock.
+    Set<OrderId> uncleared(Set<OrderId> orders) {
+        return jdbc.sql(
+                        "select order_id from order_review where order_id = any(:ids::uuid[]) and cleared_by is null")
+                .param("ids", texts(orders, OrderId::value))
+                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .set();
+    }
+
+    void clear(OrderId order, String staffName) {
+        jdbc.sql("update order_review set cleared_by = :staff where order_id = :order")
+                .param("order", order.value())
+                .param("staff", staffName)
+                .update();
+    }
+
+    /// All orders of the event that were ever paid, also those that were cancelled since.
+    List<Row> of(EventId event) {
+        return jdbc.sql(
+                        """
+                        select order_id, mailbox, phone, address, card, cleared_by
+                        from order_review
+                        where event_id = :event and (paid or card_is_known)
+                        order by order_id
+                        """)
+                .param("event", event.value())
+                .query((row, _) -> {
+                    Map<Trait, String> traits = new EnumMap<>(Trait.class);
+                    for (var trait : Trait.values()) {
+                        var value = row.getString(trait.name());
+                        if (value != null) {
+                            traits.put(trait, value);
+                        }
+                    }
+                    return new Row(
+                            new OrderId(row.getObject("order_id", UUID.class)),
+                            traits,
+                            row.getString("cleared_by"));
+                })
+                .list();
+    }
+
+    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void deleteOld() {
+        jdbc.sql("delete from order_review where created_at < :before")
+                .param("before", utc(clock.instant().minus(KEPT_FOR)))
+                .update();
+    }
+
+    record Due(OrderId orderId, EventId eventId, boolean isCardKnown, long revision) {}
+
+    /// @param traits hashes, which can only be compared
+    /// @param clearedBy the name of a member of staff
+    record Row(OrderId orderId, Map<Trait, String> traits, @Nullable String clearedBy) {}
+}

@@ -1,0 +1,47 @@
+package com.winemall.order.sales.review;
+
+import com.winemall.contracts.EventId;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.starter.secret.Sha256;
+import java.text.Normalizer;
+import java.util.HexFormat;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// What the orders of different customers may have in common.
+enum Trait {
+    MAILBOX,
+    PHONE,
+    ADDRESS,
+    CARD;
+
+    /// A number is written with or without its country's prefix, and with or without a first 0.
+    private static final int PHONE_DIGITS = 9;
+
+    /// The last digits of the phone number; null without a delivery.
+    static @Nullable String phoneOf(EventId event, Fulfilment.@Nullable Address address) {
+        if (address == null) {
+            return null;
+        }
+        var digits = address.phone().replaceAll("\\D", "");
+        return hash(event, digits.substring(Math.max(0, digits.length() - PHONE_DIGITS)));
+    }
+
+    /// The letters and digits of the address without its recipient; null without a delivery. The
+    /// second line counts, because it tells the flats of one building apart.
+    static @Nullable String addressOf(EventId event, Fulfilment.@Nullable Address address) {
+        if (address == null) {
+            return null;
+        }
+        var text = address.country() + address.postalCode() + address.lines();
+        return hash(
+                event,
+                Normalizer.normalize(text, Normalizer.Form.NFKD)
+                        .replaceAll("[^\\p{L}\\p{N}]", "")
+                        .toLowerCase(Locale.ROOT));
+    }
+
+    static String hash(EventId event, String value) {
+        return HexFormat.of().formatHex(Sha256.of(event + ":" + value));
+    }
+}

@@ -1,0 +1,6 @@
+/// Holds the paid orders of a release that one person may have placed with several accounts, until
+/// staff have looked at them.
+@NullMarked
+package com.winemall.order.sales.review;
+
+import org.jspecify.annotations.NullMarked;

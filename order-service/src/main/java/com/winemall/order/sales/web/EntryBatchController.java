@@ -1,0 +1,24 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.firstcome.EntryBatches;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Takes the entries that have waited at the gateway. No route leads here from outside.
+@RestController
+class EntryBatchController {
+
+    private final EntryBatches batches;
+    private final EventEntries entries;
+
+    EntryBatchController(EntryBatches batches, EventEntries entries) {
+        this.batches = batches;
+        this.entries = entries;
+    }
+
+    @PostMapping("/batches/entries")
+    EntryBatches.Replies enter(@RequestBody EntryBatches.Batch batch) {
+        return batches.answer(batch, entries);
+    }
+}

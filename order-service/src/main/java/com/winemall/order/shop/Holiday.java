@@ -1,0 +1,26 @@
+package com.winemall.order.shop;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import java.time.Instant;
+import java.util.Map;
+
+/// @param until when the shop opens again
+/// @param message why, for customers
+public record Holiday(Instant from, Instant until, LocalizedText message) {
+
+    public static final Problem SHOP_CLOSED = new Problem("SHOP_CLOSED", 409, "The shop is closed");
+
+    boolean includes(Instant now) {
+        return !now.isBefore(from) && now.isBefore(until);
+    }
+
+    /// The answer to a request that would lead to a new order.
+    public ProblemException refusal() {
+        return new ProblemException(
+                SHOP_CLOSED,
+                "The shop takes new orders again at " + until,
+                Map.of("until", until, "message", message));
+    }
+}

@@ -1,0 +1,98 @@
+package com.winemall.order.shop;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/closure")
+class HolidayController {
+
+    private static final Logger log = LoggerFactory.getLogger(HolidayController.class);
+
+    /// Catches a mistyped year.
+    private static final Duration AHEAD_MAX = Duration.ofDays(366);
+
+    private final Holidays closures;
+    private final Clock clock;
+
+    HolidayController(Holidays closures, Clock clock) {
+        this.closures = closures;
+        this.clock = clock;
+    }
+
+    /// Whether the shop is closed, or when it will be.
+    @Operation(summary = "Get the present or next holidays")
+    @SecurityRequirements
+    @GetMapping
+    ClosureView find() {
+        return closures.notOver()
+                .map(it -> new ClosureView(it.includes(clock.instant()), it))
+                .orElse(new ClosureView(false, null));
+    }
+
+    /// Replaces the closure that was set before.
+    @Operation(summary = "Close the shop for holidays")
+    @PutMapping
+    ClosureView set(Caller caller, @Valid @RequestBody NewClosure body) {
+        var now = clock.instant();
+        var from = body.from() == null || body.from().isBefore(now) ? now : body.from();
+        if (body.until().isAfter(now.plus(AHEAD_MAX))) {
+            throw ProblemException.invalid("until", "must be within a year");
+        }
+        var until = body.until().truncatedTo(ChronoUnit.SECONDS);
+        if (!until.isAfter(from)) {
+            throw ProblemException.invalid("until", "must be in the future, and after from");
+        }
+        var message = new LocalizedText(body.message().ko().strip(), body.message().en().strip());
+        closures.set(new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, message));
+        log.atInfo()
+                .addKeyValue("callerId", caller.id())
+                .addKeyValue("from", from)
+                .addKeyValue("until", until)
+                .log("closure set");
+        return find();
+    }
+
+    /// Opens the shop at once, or calls a planned closure off.
+    @Operation(summary = "End the shop's holidays")
+    @DeleteMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void remove(Caller caller) {
+        closures.remove();
+        log.atInfo().addKeyValue("callerId", caller.id()).log("closure removed");
+    }
+
+    /// @param closure the present or the next one
+    record ClosureView(boolean closed, @Nullable Holiday closure) {}
+
+    /// @param from at once if absent
+    record NewClosure(
+            @Nullable Instant from,
+            @NotNull Instant until,
+            @NotNull @Valid ClosureMessage message) {}
+
+    record ClosureMessage(
+            @NotBlank @Size(max = 300) String ko, @NotBlank @Size(max = 300) String en) {}
+}

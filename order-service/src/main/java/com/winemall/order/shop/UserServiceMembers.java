@@ -1,0 +1,88 @@
+package com.winemall.order.shop;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.shop.Members.Member;
+import com.winemall.starter.instances.Instances;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.HttpTimeouts;
+import com.winemall.starter.web.ProblemException;
+import jakarta.validation.constraints.NotNull;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+import org.springframework.validation.annotation.Validated;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+
+/// Asks user-service, with the token of the operator. No customer's request and no timer does.
+@Component
+class UserServiceMembers implements Members {
+
+    private static final Logger log = LoggerFactory.getLogger(UserServiceMembers.class);
+
+    private static final HttpTimeouts TIMEOUTS =
+            new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(4));
+
+    /// So that the longest addresses stay within the limit of a request's body.
+    private static final int ASKED_AT_ONCE = 500;
+
+    private final Instances users;
+    private final RestClient http;
+
+    UserServiceMembers(Settings settings, RestClient.Builder builder) {
+        this.users = settings.users();
+        this.http = builder.requestFactory(TIMEOUTS.requests()).build();
+    }
+
+    @Override
+    public List<Member> withEmails(Collection<String> emails, String authorization) {
+        return ask("emails", emails, authorization);
+    }
+
+    @Override
+    public List<Member> withIds(Collection<CustomerId> ids, String authorization) {
+        return ask("ids", ids, authorization);
+    }
+
+    private List<Member> ask(String field, Collection<?> values, String authorization) {
+        try {
+            return values.stream()
+                    .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
+                    .map(some -> users.ask(at -> post(at, Map.of(field, some), authorization)))
+                    .flatMap(Arrays::stream)
+                    .toList();
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("members not looked up");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "user-service did not tell who these customers are; try again in a moment");
+        }
+    }
+
+    private Member[] post(URI address, Object body, String authorization) {
+        return http.post()
+                .uri(address + "/api/users/lookups")
+                .header(HttpHeaders.AUTHORIZATION, authorization)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(body)
+                .retrieve()
+                .requiredBody(Member[].class);
+    }
+
+    /// @param users the addresses of user-service
+    @Validated
+    @ConfigurationProperties("winemall.members")
+    record Settings(@NotNull Instances users) {}
+}

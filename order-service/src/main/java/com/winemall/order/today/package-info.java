@@ -1,5 +1,0 @@
-/// The figures of the console's first page.
-@NullMarked
-package com.winemall.order.today;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Wine that customers give back within the time that consumer law gives them.
-@NullMarked
-package com.winemall.order.withdrawal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,207 @@
+package com.winemall.order.backoffice.exports;
+
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Concurrently.inBackground;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.ProductId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// The list of all orders that staff read.
+@OrderServiceTest
+class AllOrdersIT {
+
+    private final JdbcClient jdbc;
+    private final TransactionOperations transaction;
+    private final ProductId wine = new ProductId(UUID.randomUUID());
+    private final Client kim;
+    private final Client lee;
+    private final Client staff;
+
+    AllOrdersIT(JdbcClient jdbc, TransactionOperations transaction, @LocalServerPort int port) {
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+        this.kim = Client.customer(port);
+        this.lee = Client.customer(port);
+        this.staff = Client.staff(port, "SUPPORT");
+    }
+
+    @Test
+    void staff_see_the_orders_of_all_customers_oldest_first() {
+        var first = place(kim);
+        var second = place(lee);
+
+        var page = list("&q=" + wine);
+
+        assertThat(ids(page)).containsExactly(first, second);
+        assertThat(page.text("/content/1/customerId")).isEqualTo(lee.id().toString());
+        assertThat(page.number("/page/totalElements")).isEqualTo(2);
+        assertThat(ids(list("&status=PENDING&q=" + lee.id()))).containsExactly(second);
+        assertThat(ids(list("&q=" + first.toUpperCase(Locale.ROOT)))).containsExactly(first);
+        assertThat(ids(list("&q=" + first.substring(28, 32) + "%20" + first.substring(32))))
+                .containsExactly(first);
+        assertThat(ids(list("&status=SHIPPING&q=" + wine))).isEmpty();
+    }
+
+    @Test
+    void customers_cannot_see_the_orders_of_others() {
+        kim.get("/api/orders?scope=all").expect(403);
+    }
+
+    @Test
+    void a_reader_gets_each_order_once_while_new_ones_are_placed() {
+        List<String> seen = new ArrayList<>();
+        var placing = inBackground(() -> atOnce(120, i -> place(i % 2 == 0 ? kim : lee)));
+
+        while (!placing.isDone()) {
+            readOn(seen);
+        }
+        while (readOn(seen)) {}
+
+        assertThat(seen)
+                .doesNotHaveDuplicates()
+                .containsExactlyInAnyOrderElementsOf(placing.join());
+    }
+
+    @Test
+    void an_order_that_is_committed_late_is_not_skipped() {
+        var before = place(kim);
+        var late = UUID.randomUUID().toString();
+        List<String> after = new ArrayList<>();
+
+        transaction.executeWithoutResult(_ -> {
+            store(late, 1, "CANCELLED");
+            after.add(place(lee));
+            assertThat(ids(list("&q=" + wine))).containsExactly(before);
+        });
+
+        assertThat(ids(list("&after=" + before + "&q=" + wine)))
+                .containsExactly(late, after.getFirst());
+    }
+
+    @Test
+    void a_list_cannot_continue_after_an_unknown_order() {
+        var answer = get("&after=" + UUID.randomUUID(), "application/json");
+
+        assertThat(answer.expect(400).invalidField()).isEqualTo("after");
+    }
+
+    @Test
+    void customers_page_through_their_own_orders() {
+        var first = place(kim);
+        var second = place(kim);
+        place(kim);
+
+        var rest = kim.get("/api/orders?size=1&after=" + second);
+
+        assertThat(ids(rest)).containsExactly(first);
+    }
+
+    @Test
+    void a_file_has_all_orders_that_match() {
+        var orders = IntStream.range(0, 30).mapToObj(_ -> place(kim)).toList();
+
+        var answer = get("&q=" + wine, "text/csv").expect(200);
+
+        assertThat(answer.header("Content-Type")).startsWith("text/csv");
+        assertThat(answer.header("Content-Disposition"))
+                .isEqualTo("attachment; filename=\"orders.csv\"");
+        var lines = answer.content().lines().toList();
+        assertThat(lines).hasSize(31);
+        assertThat(lines.getFirst()).contains("id,placedAt,status");
+        for (int i = 0; i < orders.size(); i++) {
+            assertThat(lines.get(i + 1)).startsWith('"' + orders.get(i)).contains("\"2 × " + wine);
+        }
+    }
+
+    @Test
+    @Tag("timing")
+    void a_hundred_thousand_orders_do_not_slow_the_list_down() {
+        var sample = UUID.randomUUID().toString();
+        store(sample, 1, "CANCELLED");
+        store(null, 100_000, "CANCELLED");
+        jdbc.sql("analyze customer_order").update();
+        try {
+            for (var query :
+                    List.of(
+                            "&size=100",
+                            "&size=100&after=" + sample,
+                            "&status=PREPARING",
+                            "&status=CANCELLED&page=10",
+                            "&q=" + sample,
+                            "&q=chambolle")) {
+                list(query);
+                long start = System.nanoTime();
+                list(query);
+                assertThat(Duration.ofNanos(System.nanoTime() - start))
+                        .as(query)
+                        .isLessThan(Duration.ofSeconds(1));
+            }
+        } finally {
+            jdbc.sql("delete from customer_order where customer_id = :kim")
+                    .param("kim", kim.id().value())
+                    .update();
+        }
+    }
+
+    /// Reads the next page.
+    ///
+    /// @return whether there was one
+    private boolean readOn(List<String> seen) {
+        var after = seen.isEmpty() ? "" : "&after=" + seen.getLast();
+        var next = ids(list("&size=7&q=" + wine + after));
+        seen.addAll(next);
+        return !next.isEmpty();
+    }
+
+    private String place(Client customer) {
+        return customer.order(wine, 2).text("id");
+    }
+
+    /// Stores ended orders without their sagas.
+    private void store(String id, int number, String status) {
+        jdbc.sql(
+                        """
+                        insert into customer_order (
+                            id, customer_id, status, reason, lines, when_out_of_stock, wait_until,
+                            version, placed_at, updated_at)
+                        select coalesce(:id::uuid, gen_random_uuid()), :customer, :status, 'OPERATOR',
+                               jsonb_build_array(jsonb_build_object(
+                                   'productId', :wine::text, 'name', 'Almaviva', 'unitPrice', 1000,
+                                   'quantity', 1)),
+                               'CANCEL', now(), 1, now(), now()
+                        from generate_series(1, :number)
+                        """)
+                .param("id", id)
+                .param("customer", kim.id().value())
+                .param("status", status)
+                .param("wine", wine.toString())
+                .param("number", number)
+                .update();
+    }
+
+    private Answer list(String query) {
+        return get(query, "application/json").expect(200);
+    }
+
+    private Answer get(String query, String accept) {
+        return staff.with("Accept", accept).get("/api/orders?scope=all" + query);
+    }
+
+    private static List<String> ids(Answer page) {
+        return page.at("content").valueStream().map(it -> it.get("id").asString()).toList();
+    }
+}

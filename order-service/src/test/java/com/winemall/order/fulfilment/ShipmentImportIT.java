@@ -1,0 +1,133 @@
+package com.winemall.order.fulfilment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.spreadsheets.XlsxWriter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.poi.ss.usermodel.WorkbookFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+@OrderServiceTest
+class ShipmentImportIT {
+
+    private static final Charset KOREAN = Charset.forName("x-windows-949");
+
+    @AutoClose private final Shop shop;
+
+    ShipmentImportIT(@LocalServerPort int port) {
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void the_good_rows_are_shipped_and_the_others_named_and_the_same_file_again_changes_nothing() {
+        var inTwoParcels = shop.paid();
+        var cancelled = shop.paid();
+        var rounded = shop.paid();
+        shop.customer.post(cancelled, "cancellation");
+        var file =
+                String.join(
+                                "\r\n",
+                                "고객주문번호,운송장번호",
+                                inTwoParcels.number() + ",6812-0000-0001",
+                                cancelled.number() + ",681200000002",
+                                "0000 0000,681200000003",
+                                rounded + ",6.812E+11",
+                                inTwoParcels + ",681200000005",
+                                rounded + ",")
+                        .getBytes(KOREAN);
+
+        var first = upload(file, "CJ");
+        var again = upload(file, "CJ");
+
+        assertThat(first.number("shipped")).isEqualTo(1);
+        assertThat(first.values("result"))
+                .containsExactly(
+                        "SHIPPED",
+                        "WRONG_STATUS",
+                        "UNKNOWN_ORDER",
+                        "DAMAGED_NUMBER",
+                        "SHIPPED",
+                        "NO_NUMBER");
+        assertThat(first.number("/rows/1/row")).isEqualTo(3);
+        assertThat(first.text("/rows/1/orderStatus")).isEqualTo("CANCELLED");
+        assertThat(numbersOf(inTwoParcels)).containsExactly("681200000001", "681200000005");
+        assertThat(shop.get(rounded).text("status")).isEqualTo("PREPARING");
+        assertThat(again.number("shipped")).isZero();
+        assertThat(again.text("/rows/0/result")).isEqualTo("UNCHANGED");
+    }
+
+    @Test
+    void a_file_adds_a_parcel_but_replaces_none() {
+        var order = shop.paid();
+
+        assertThat(resultOf(order, "", "1")).isEqualTo("NO_CARRIER");
+        assertThat(resultOf(order, "CJ", "1")).isEqualTo("SHIPPED");
+        assertThat(resultOf(order, "CJ", "2")).isEqualTo("SHIPPED_OTHERWISE");
+        assertThat(resultOf(order, "CJ", "1", "2")).isEqualTo("SHIPPED");
+        assertThat(numbersOf(order)).containsExactly("1", "2");
+    }
+
+    @Test
+    void an_old_file_does_not_undo_the_withdrawal_of_a_shipment() {
+        var order = shop.paid();
+        assertThat(resultOf(order, "CJ", "1")).isEqualTo("SHIPPED");
+        shop.admin.delete("/api/orders/" + order + "/shipment").expect(200);
+
+        assertThat(resultOf(order, "CJ", "1")).isEqualTo("WITHDRAWN");
+        assertThat(shop.get(order).text("status")).isEqualTo("PREPARING");
+        assertThat(resultOf(order, "CJ", "2")).isEqualTo("SHIPPED");
+    }
+
+    @Test
+    void the_packing_list_is_read_back_with_the_numbers_filled_in() throws IOException {
+        var order = shop.paid();
+        var list =
+                shop.admin.with("Accept", XlsxWriter.TYPE).get("/api/orders?scope=all&q=" + order);
+        var filled = new ByteArrayOutputStream();
+        try (var workbook =
+                WorkbookFactory.create(new ByteArrayInputStream(list.response().body()))) {
+            var sheet = workbook.getSheetAt(0);
+            for (var title : sheet.getRow(0)) {
+                if (title.getStringCellValue().equals("trackingNumber")) {
+                    sheet.getRow(1)
+                            .createCell(title.getColumnIndex())
+                            .setCellValue(681_200_000_009.0);
+                }
+            }
+            workbook.write(filled);
+        }
+
+        upload(filled.toByteArray(), "CJ");
+
+        assertThat(numbersOf(order)).containsExactly("681200000009");
+    }
+
+    private String resultOf(OrderId order, String carrier, String... numbers) {
+        var rows = Stream.of(numbers).map(it -> order + "," + it).collect(Collectors.joining("\n"));
+        return upload(("Order,Tracking number\n" + rows).getBytes(KOREAN), carrier)
+                .text("/rows/0/result");
+    }
+
+    private List<String> numbersOf(OrderId order) {
+        return shop.get(order).at("/shipment/parcels").findValuesAsString("trackingNumber");
+    }
+
+    private Answer upload(byte[] file, String carrier) {
+        return shop.admin
+                .with("Content-Type", "application/octet-stream")
+                .send("POST", "/api/shipments/imports?carrier=" + carrier, file)
+                .expect(200);
+    }
+}

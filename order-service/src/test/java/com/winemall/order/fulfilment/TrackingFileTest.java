@@ -1,0 +1,104 @@
+package com.winemall.order.fulfilment;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.order.fulfilment.TrackingFile.Row;
+import com.winemall.starter.web.ProblemException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import org.apache.poi.ss.usermodel.WorkbookFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TrackingFileTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"UTF-8|,", "x-windows-949|,", "x-UTF-16LE-BOM|tab", "UTF-8|;"})
+    void text_is_read_in_each_encoding_of_excel(String encoding, String separator) {
+        var text =
+                """
+                파일접수 상세내역
+
+                No|주문번호|받는분|주소|운송장 번호|고객주문번호
+                1|2026-77|김똠방|"서울시, 중구"|6812-3456-7890|7F50 D1A6
+                2||이준|부산|="012345678901"|7f50d1a7
+                합계||||
+                """
+                        .replace("|", separator.replace("tab", "\t"))
+                        .replace("\n", "\r\n");
+
+        assertThat(TrackingFile.read(text.getBytes(Charset.forName(encoding)), "CJ"))
+                .containsExactly(
+                        new Row(4, "7F50 D1A6", "681234567890", "CJ"),
+                        new Row(5, "7f50d1a7", "012345678901", "CJ"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void numbers_in_new_and_old_workbooks_keep_their_digits_or_are_found_damaged(boolean isXlsx)
+            throws IOException {
+        var file = new ByteArrayOutputStream();
+        try (var workbook = WorkbookFactory.create(isXlsx)) {
+            var sheet = workbook.createSheet();
+            var header = sheet.createRow(1);
+            header.createCell(1).setCellValue("주문번호");
+            header.createCell(2).setCellValue("택배사");
+            header.createCell(3).setCellValue("송장번호");
+            var exact = sheet.createRow(2);
+            exact.createCell(1).setCellValue("7F50 D1A6");
+            exact.createCell(2).setCellValue("한진택배");
+            exact.createCell(3).setCellValue(681_234_567_890.0);
+            var rounded = sheet.createRow(3);
+            rounded.createCell(1).setCellValue(12_345_678.0);
+            rounded.createCell(3).setCellValue(9.4001e21);
+            workbook.write(file);
+        }
+
+        var rows = TrackingFile.read(file.toByteArray(), "CJ");
+
+        assertThat(rows)
+                .containsExactly(
+                        new Row(3, "7F50 D1A6", "681234567890", "한진택배"),
+                        new Row(4, "12345678", "9.400100E+21", "CJ"));
+        assertThat(rows).map(Row::hasDamagedNumber).containsExactly(false, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "name,phone\nKim,010", "PK\3\4 broken", "order,tracking\n\"7F50,1"})
+    void a_file_without_the_columns_is_refused(String file) {
+        assertThatThrownBy(() -> TrackingFile.read(file.getBytes(UTF_8), "CJ"))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void a_file_with_too_many_rows_is_refused() {
+        var file = "order,tracking\n" + "7F50D1A6,1\n".repeat(TrackingFile.ROWS_MAX + 1);
+
+        assertThatThrownBy(() -> TrackingFile.read(file.getBytes(UTF_8), "CJ"))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void a_workbook_whose_sheets_are_too_large_together_is_refused() throws IOException {
+        var file = new ByteArrayOutputStream();
+        try (var workbook = WorkbookFactory.create(true)) {
+            var row = workbook.createSheet().createRow(0);
+            for (int column = 0; column < 150; column++) {
+                row.createCell(column).setCellValue(column + " note".repeat(6_000));
+            }
+            workbook.write(file);
+        }
+
+        assertThatThrownBy(() -> TrackingFile.read(file.toByteArray(), "CJ"))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it -> assertThat(it.members().toString()).contains("too large"));
+    }
+}

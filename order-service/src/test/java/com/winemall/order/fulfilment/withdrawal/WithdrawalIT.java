@@ -1,0 +1,166 @@
+package com.winemall.order.fulfilment.withdrawal;
+
+import static com.winemall.order.Shop.ALMAVIVA;
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.TOTAL;
+import static com.winemall.order.Shop.refundOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.payments.RememberingProvider;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Customers give wine back after they got it.
+@OrderServiceTest
+class WithdrawalIT {
+
+    private static final String RESTOCK = "{\"restock\":true}";
+
+    private final JdbcClient jdbc;
+    private final RememberingProvider provider;
+    @AutoClose private final Shop shop;
+
+    WithdrawalIT(JdbcClient jdbc, RememberingProvider provider, @LocalServerPort int port) {
+        this.jdbc = jdbc;
+        this.provider = provider;
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void a_wine_given_back_is_refunded_with_its_share_of_the_discount() {
+        var order = shop.delivered();
+
+        var requested = request(order, BAROLO, 1);
+
+        requested.expect(201);
+        assertThat(requested.text("name")).isEqualTo("Barolo");
+        assertThat(shop.get(order).number("total")).isEqualTo(TOTAL);
+        var receipt = "/api/withdrawals/" + requested.text("id") + "/receipt";
+        shop.customer.post(receipt, RESTOCK).expect(403);
+        var cellar = shop.newStaff("CELLAR");
+        assertThat(cellar.post(receipt, RESTOCK).text("status")).isEqualTo("REFUNDED");
+        assertThat(cellar.post(receipt, RESTOCK).text("status")).isEqualTo("REFUNDED");
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(19_750);
+        assertThat(shop.saga.await(order, OrderReduced.class).left().getLast().writtenOff())
+                .isZero();
+
+        // A bottle of the other wine was corked.
+        var corked = refundOf(ALMAVIVA, 1, "\"restock\":false");
+        assertThat(shop.admin.post(order, "refunds", corked).number("amount")).isEqualTo(29_625);
+        await().untilAsserted(() ->
+                assertThat(provider.booksOf(order).returned()).isEqualTo(19_750 + 29_625));
+        assertThat(shop.get(order).number("total")).isEqualTo(29_625);
+        settleStock(order);
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void the_delivery_cost_comes_back_with_the_last_bottles() {
+        var order = shop.deliver(shop.pay(shop.accept(shop.placed(), Shop.DISCOUNT, 3_000)));
+
+        assertThat(takeBack(order, BAROLO, 1)).isEqualTo("REFUNDED");
+        await().untilAsserted(
+                        () -> assertThat(provider.booksOf(order).returned()).isEqualTo(19_750));
+        assertThat(shop.get(order).number("total")).isEqualTo(62_250);
+        assertThat(takeBack(order, ALMAVIVA, 2)).isEqualTo("REFUNDED");
+
+        await().untilAsserted(
+                        () -> assertThat(provider.booksOf(order).returned()).isEqualTo(82_000));
+        assertThat(shop.get(order).number("deliveryCost")).isZero();
+        assertThat(shop.get(order).number("total")).isZero();
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void customers_can_give_back_what_they_have_for_seven_days() {
+        var unsent = shop.paid();
+        var order = shop.delivered();
+
+        assertThat(request(unsent, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
+        assertThat(request(order, ALMAVIVA, 3).code()).isEqualTo("NOT_WITHDRAWABLE");
+        request(order, ALMAVIVA, 2).expect(201);
+        assertThat(request(order, ALMAVIVA, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
+        receivedDaysAgo(order, 7);
+        request(order, BAROLO, 1).expect(201);
+        receivedDaysAgo(order, 8);
+        assertThat(request(order, BAROLO, 1).code()).isEqualTo("NOT_WITHDRAWABLE");
+        assertThat(shop.get(order, "/withdrawals").at("/withdrawals")).hasSize(2);
+        assertThat(shop.get(order, "/withdrawals").text("until")).endsWith("T15:00:00Z");
+    }
+
+    @Test
+    void wine_is_given_back_before_staff_record_its_delivery_and_is_then_not_on_its_way() {
+        var order = shop.paid();
+        shop.admin.post(order, "shipment", Shop.PARCEL);
+        var list = "/api/orders?scope=all&status=SHIPPING&q=" + order + "&refunded=";
+        assertThat(shop.get(order, "/withdrawals").has("until")).isFalse();
+
+        assertThat(takeBack(order, BAROLO, 1)).isEqualTo("REFUNDED");
+        assertThat(shop.get(order).has("refunded")).isFalse();
+        assertThat(shop.admin.get(list + false).at("/content")).hasSize(1);
+        assertThat(takeBack(order, ALMAVIVA, 2)).isEqualTo("REFUNDED");
+
+        assertThat(shop.get(order).text("refunded")).isEqualTo("true");
+        assertThat(shop.admin.get(list + false).at("/content")).isEmpty();
+        assertThat(shop.admin.get(list + true).at("/content")).hasSize(1);
+        await().untilAsserted(
+                        () -> assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL));
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void other_customers_orders_are_none_of_ones_business() {
+        var order = shop.delivered();
+        var stranger = shop.newCustomer();
+
+        var refused = stranger.post(order, "withdrawals", body(BAROLO, 1));
+
+        refused.expect(404);
+    }
+
+    private Answer request(OrderId order, ProductId wine, int quantity) {
+        return shop.customer.post(order, "withdrawals", body(wine, quantity));
+    }
+
+    private String takeBack(OrderId order, ProductId wine, int quantity) {
+        var receipt = "/api/withdrawals/" + request(order, wine, quantity).text("id") + "/receipt";
+        var status = shop.admin.post(receipt, RESTOCK).text("status");
+        settleStock(order);
+        return status;
+    }
+
+    /// Answers the last reduction. The audit of a later test would find one that is left open.
+    private void settleStock(OrderId order) {
+        long total = shop.get(order).number("total");
+        shop.saga.settleStock(
+                shop.saga.await(
+                        OrderReduced.class,
+                        it -> it.orderId().equals(order) && it.total() == total));
+    }
+
+    private static String body(ProductId wine, int quantity) {
+        return "{\"productId\":\"%s\",\"quantity\":%d}".formatted(wine, quantity);
+    }
+
+    private void receivedDaysAgo(OrderId order, int days) {
+        jdbc.sql(
+                        """
+                        update customer_order
+                        set received_at = now() - :days * interval '1 day'
+                        where id = :id
+                        """)
+                .param("days", days)
+                .param("id", order.value())
+                .update();
+    }
+}

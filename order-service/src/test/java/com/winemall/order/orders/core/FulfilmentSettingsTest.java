@@ -1,0 +1,54 @@
+package com.winemall.order.orders.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.contracts.LocalizedText;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class FulfilmentSettingsTest {
+
+    private static final LocalizedText TEXT = new LocalizedText("서울", "Seoul");
+    private static final Store STORE =
+            new Store(new StoreId(new UUID(1, 1)), TEXT, TEXT, TEXT, "104-81-00000");
+
+    @Test
+    void a_shop_in_korea_lets_customers_collect_and_sends_nothing() {
+        var settings = settings(true, false, STORE);
+
+        assertThat(settings.offers(Fulfilment.Type.PICKUP)).isTrue();
+        assertThat(settings.offers(Fulfilment.Type.DELIVERY)).isFalse();
+        assertThat(settings.store(null)).contains(STORE);
+        assertThat(settings.store(STORE.id())).contains(STORE);
+        assertThat(settings.store(new StoreId(new UUID(2, 2)))).isEmpty();
+    }
+
+    @Test
+    void pick_up_or_delivery_is_required() {
+        assertThatThrownBy(() -> settings(false, false))
+                .hasMessageContaining("needs pickup or delivery");
+        assertThatThrownBy(() -> settings(true, true))
+                .hasMessageContaining("winemall.fulfilment.stores");
+    }
+
+    @Test
+    void delivery_is_free_from_a_price_of_the_wines_on() {
+        var address = new Fulfilment.Address("Kim", "010", "04524", "Seoul", null, "KR");
+        var sent = Fulfilment.delivery(address);
+        var settings =
+                new FulfilmentSettings(
+                        true, true, Duration.ofDays(14), List.of(STORE), 3_000, 50_000L);
+
+        assertThat(settings.deliveryCostOf(sent, 49_999)).isEqualTo(3_000);
+        assertThat(settings.deliveryCostOf(sent, 50_000)).isZero();
+        assertThat(settings.deliveryCostOf(Fulfilment.pickup(STORE.id()), 49_999)).isZero();
+    }
+
+    private static FulfilmentSettings settings(boolean pickup, boolean delivery, Store... stores) {
+        return new FulfilmentSettings(
+                pickup, delivery, Duration.ofDays(14), List.of(stores), 0, null);
+    }
+}

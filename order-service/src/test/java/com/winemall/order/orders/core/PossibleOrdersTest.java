@@ -1,0 +1,326 @@
+package com.winemall.order.orders.core;
+
+import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.CARD;
+import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.DUE;
+import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.STORE;
+import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
+import static com.winemall.order.orders.core.StoredOrder.canceled;
+import static com.winemall.order.orders.core.StoredOrder.dispute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.Parcel;
+import com.winemall.contracts.outcome.OrderOutcome;
+import com.winemall.order.orders.web.OrderView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Applies every rule to every order until no new kind of order appears. `PossibleOrdersIT` of the
+/// gateway renders those of [#FILE]; `-Dwinemall.orders.write=true` writes it again.
+class PossibleOrdersTest {
+
+    private static final Path FILE =
+            Path.of("../gateway/src/test/resources/shop/possible-orders.jsonl");
+
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .changeDefaultPropertyInclusion(
+                            all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
+                    .build();
+
+    private static final Order.Cancellation BY_STAFF =
+            new Order.Cancellation(CancelReason.OPERATOR, "A note", "We are sorry.");
+
+    private static final List<StoredOrder> ALL = explore();
+
+    @Test
+    void every_status_is_reached() {
+        assertThat(ALL.stream().map(it -> it.order.status()).distinct())
+                .containsExactlyInAnyOrder(OrderStatus.values());
+    }
+
+    @Test
+    void an_order_without_bottles_has_left_the_shop_and_counts_as_refunded() {
+        assertThat(ALL)
+                .map(it -> it.order)
+                .filteredOn(order -> order.units() == 0)
+                .isNotEmpty()
+                .allMatch(order -> order.status().hasLeft() && order.isRefunded());
+    }
+
+    @Test
+    void a_refunded_order_never_comes_back_to_be_packed() {
+        assertThat(ALL)
+                .map(it -> it.order)
+                .filteredOn(Order::isRefunded)
+                .isNotEmpty()
+                .allMatch(order -> order.status().hasLeft());
+    }
+
+    @Test
+    void the_pages_are_tested_with_every_pair_of_traits_in_every_status() throws IOException {
+        var lines =
+                covering().stream()
+                        .map(PossibleOrdersTest::json)
+                        .collect(Collectors.joining("\n", "", "\n"));
+        if (Boolean.getBoolean("winemall.orders.write")) {
+            Files.writeString(FILE, lines);
+        }
+
+        assertThat(Files.readString(FILE).equals(lines))
+                .as("outdated; run this test with -Dwinemall.orders.write=true")
+                .isTrue();
+    }
+
+    private static List<StoredOrder> explore() {
+        var onTrial = anOrder(TO_ADDRESS);
+        onTrial.mode = new PaymentMode("KRW", true);
+        var open =
+                new ArrayDeque<>(
+                        List.of(
+                                anOrder(),
+                                anOrder(TO_ADDRESS),
+                                anOrder(Fulfilment.pickup(STORE.id())),
+                                anOrderOfAnEvent(WhenOutOfStock.RESERVE),
+                                onTrial));
+        List<StoredOrder> found = new ArrayList<>();
+        Set<List<Object>> seen = new HashSet<>();
+        while (!open.isEmpty()) {
+            var it = open.poll();
+            var payment = it.payment == null ? "none" : it.payment.status();
+            if (seen.add(List.of(traits(it), it.order.units(), payment, it.mode))) {
+                found.add(it);
+                for (var step : steps(it)) {
+                    var next = it.copy().then(step);
+                    if (!next.batch.changedOrders().isEmpty()
+                            || !next.batch.changedPayments().isEmpty()) {
+                        open.add(next.copy());
+                    }
+                }
+                if (it.order.dueAt() != null) {
+                    open.add(it.copy().due().copy());
+                }
+            }
+        }
+        return found;
+    }
+
+    /// What can happen next. Rules refuse what people ask at the wrong time; the saga and the
+    /// provider only answer what they were asked.
+    private static List<Consumer<LockedOrder>> steps(StoredOrder it) {
+        List<Consumer<LockedOrder>> steps = new ArrayList<>(requests(it));
+        steps.addAll(
+                outcomes(it.order).stream()
+                        .<Consumer<LockedOrder>>map(outcome -> locked -> locked.apply(outcome))
+                        .toList());
+        answers(it.payment)
+                .forEach(
+                        answer -> steps.add(locked -> locked.payment().settle(it.payment, answer)));
+        var refund = lastRefund(it);
+        if (refund != null && refund.state() == RefundState.REQUESTED) {
+            steps.add(locked -> locked.refunds().answered(refund, new PaymentProvider.Refunded()));
+            steps.add(locked ->
+                    locked.refunds()
+                            .answered(refund, new PaymentProvider.RefundFailed("card closed")));
+        }
+        if (it.payment != null && it.payment.status() == PaymentStatus.CAPTURED) {
+            var next =
+                    it.disputes.isEmpty()
+                            ? PaymentProvider.DisputeStatus.OPEN
+                            : PaymentProvider.DisputeStatus.LOST;
+            steps.add(locked -> locked.disputes().update(List.of(dispute(next))));
+        }
+        return steps;
+    }
+
+    private static List<Consumer<LockedOrder>> requests(StoredOrder it) {
+        var all =
+                it.order.linesLeft().stream()
+                        .map(line -> new OrderLine(line.productId(), line.quantity()))
+                        .toList();
+        var first = all.stream().limit(1).toList();
+        var office =
+                Fulfilment.delivery(
+                        new Fulfilment.Address("Lee", "02", "", "1 Queen's Road", "3F", "HK"));
+        var twoParcels =
+                new Order.Shipment(
+                        "CJ", List.of(new Parcel("1", "https://cj.test/1"), new Parcel("2", null)));
+        return List.of(
+                locked -> locked.cancel(BY_CUSTOMER),
+                locked -> locked.cancel(BY_STAFF),
+                locked -> locked.reductions().cancel(first, BY_CUSTOMER),
+                locked -> locked.payment().start(CARD),
+                locked -> locked.fulfilment().choose(TO_ADDRESS),
+                locked -> locked.fulfilment().changeAddress(office.withNote("Ring twice"), true),
+                locked -> locked.fulfilment().pack(),
+                locked -> locked.fulfilment().unpack(),
+                locked -> locked.fulfilment().ready(null, "012345"),
+                locked -> locked.fulfilment().collect("012345", CUSTOMER, "Park"),
+                locked -> locked.fulfilment().ship(twoParcels),
+                locked -> locked.fulfilment().withdrawShipment(),
+                locked -> locked.fulfilment().deliver(),
+                locked -> locked.fulfilment().holdForReview(),
+                locked -> locked.fulfilment().endReview(),
+                locked ->
+                        locked.reductions()
+                                .refund(new ReduceOrder(first, null, "cork", "Sorry.", true)),
+                locked ->
+                        locked.reductions().refund(new ReduceOrder(all, null, "lost", null, false)),
+                locked ->
+                        locked.reductions()
+                                .refund(
+                                        new ReduceOrder(
+                                                List.of(),
+                                                Math.max(1, it.order.total()),
+                                                "late",
+                                                null,
+                                                false)));
+    }
+
+    private static List<OrderOutcome> outcomes(Order order) {
+        long version = order.sagaVersion() + 1;
+        if (order.status() == OrderStatus.PAYING) {
+            return List.of(
+                    new OrderOutcome.OrderStockCommitted(ID, version, CUSTOMER),
+                    canceled(version, CancelReason.STOCK_LOST));
+        }
+        if (!order.status().isUndecided()) {
+            return List.of();
+        }
+        var lines =
+                order.lines().stream()
+                        .map(it ->
+                                new PricedLine(
+                                        it.productId(), "Almaviva 2020", 30_000, it.quantity()))
+                        .toList();
+        long subtotal = 30_000L * order.units();
+        List<OrderOutcome> outcomes = new ArrayList<>();
+        for (long discount : List.of(1_000L, subtotal)) {
+            outcomes.add(
+                    new OrderOutcome.OrderCompleted(
+                            ID,
+                            version,
+                            CUSTOMER,
+                            lines,
+                            null,
+                            subtotal,
+                            discount,
+                            subtotal - discount,
+                            false,
+                            DUE));
+        }
+        outcomes.add(
+                new OrderOutcome.OrderAwaitingStock(
+                        ID, version, CUSTOMER, StoredOrder.ALMAVIVA, "Almaviva 2020", 3, DUE));
+        Stream.of(CancelReason.values()).forEach(reason -> outcomes.add(canceled(version, reason)));
+        return outcomes;
+    }
+
+    private static List<PaymentProvider.Answer> answers(Payment payment) {
+        if (payment == null) {
+            return List.of();
+        }
+        return switch (payment.status()) {
+            case AUTHORIZING ->
+                    List.of(
+                            new PaymentProvider.Authorized("pay_1"),
+                            new PaymentProvider.Declined("no funds"));
+            case CAPTURING ->
+                    List.of(
+                            new PaymentProvider.Captured(),
+                            new PaymentProvider.CaptureRefused("expired"));
+            case RETURNING ->
+                    List.of(
+                            payment.capturedAt() == null
+                                    ? new PaymentProvider.Released()
+                                    : new PaymentProvider.RefundDue(payment.rest()));
+            default -> List.of();
+        };
+    }
+
+    /// What pages decide by.
+    private static List<String> traits(StoredOrder it) {
+        var order = it.order;
+        var refund = lastRefund(it);
+        return Stream.of(
+                        order.status(),
+                        order.reason(),
+                        order.linesLeft().size(),
+                        order.lines().getFirst().name() != null,
+                        order.total() > 0,
+                        order.eventId() != null,
+                        order.fulfilment() == null ? null : order.fulfilment().type(),
+                        order.pickup() != null,
+                        order.hold(),
+                        order.packedAt() != null,
+                        order.addressChangedAt() != null,
+                        order.isRefunded(),
+                        order.cancellation() != null,
+                        refund == null ? null : refund.state())
+                .map(Objects::toString)
+                .toList();
+    }
+
+    private static Refund lastRefund(StoredOrder it) {
+        return it.refunds.isEmpty() ? null : List.copyOf(it.refunds.values()).getLast();
+    }
+
+    /// Few orders that have all pairs, chosen greedily.
+    private static List<StoredOrder> covering() {
+        List<StoredOrder> chosen = new ArrayList<>();
+        for (var status : OrderStatus.values()) {
+            var orders = ALL.stream().filter(it -> it.order.status() == status).toList();
+            var missing = orders.stream().map(PossibleOrdersTest::pairs).toList();
+            while (missing.stream().anyMatch(pairs -> !pairs.isEmpty())) {
+                var best = missing.stream().max(Comparator.comparingInt(Set::size)).orElseThrow();
+                chosen.add(orders.get(missing.indexOf(best)));
+                var covered = Set.copyOf(best);
+                missing.forEach(pairs -> pairs.removeIf(covered::contains));
+            }
+        }
+        return chosen;
+    }
+
+    private static Set<String> pairs(StoredOrder it) {
+        var traits = traits(it);
+        Set<String> pairs = new HashSet<>();
+        for (int a = 1; a < traits.size(); a++) {
+            for (int b = a + 1; b < traits.size(); b++) {
+                pairs.add(a + traits.get(a) + " " + b + traits.get(b));
+            }
+        }
+        return pairs;
+    }
+
+    private static String json(StoredOrder it) {
+        var refunds = it.refunds.values().stream().map(Refund::state).toList();
+        var json = JSON.writeValueAsString(new Possible(OrderView.forStaff(it.order), refunds));
+        // The pages' tests know this wine, and not the other.
+        return json.replace(
+                StoredOrder.ALMAVIVA.toString(), "018f0000-0000-7000-8000-000000000001");
+    }
+
+    record Possible(OrderView order, List<RefundState> refunds) {}
+}

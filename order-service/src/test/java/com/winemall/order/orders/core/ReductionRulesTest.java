@@ -1,0 +1,221 @@
+package com.winemall.order.orders.core;
+
+import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
+import static com.winemall.order.orders.core.StoredOrder.BAROLO;
+import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.NOON;
+import static com.winemall.order.orders.core.StoredOrder.TOTAL;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
+import static com.winemall.order.orders.core.StoredOrder.completed;
+import static com.winemall.order.orders.core.StoredOrder.dispute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.ReduceOrder.Outcome;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReductionRulesTest {
+
+    private static final OrderLine ONE_ALMAVIVA = new OrderLine(ALMAVIVA, 1);
+    private static final OrderLine BOTH_ALMAVIVAS = new OrderLine(ALMAVIVA, 2);
+    private static final OrderLine THE_BAROLO = new OrderLine(BAROLO, 1);
+
+    @Test
+    void a_line_cancelled_before_the_payment_lowers_what_the_next_card_pays() {
+        var it = anOrder().paying().answered(new Declined("no"));
+
+        assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Reduced.class);
+
+        assertThat(it.event(OrderReduced.class).left())
+                .containsExactly(new ReducedLine(ALMAVIVA, 2, 0), new ReducedLine(BAROLO, 0, 0));
+        assertThat(it.order.linesLeft()).hasSize(1);
+        assertThat(it.refunds).isEmpty();
+        assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Settled.class);
+        assertThat(it.paying().payment.amount()).isEqualTo(59_250);
+    }
+
+    @Test
+    void a_paid_bottle_is_refunded_with_its_share_of_the_discount_and_without_the_delivery() {
+        var it = anOrder().after(completed(2, 1_000, 3_000)).paid();
+
+        cancel(it, ONE_ALMAVIVA);
+
+        assertThat(it.batch.refundCalls()).extracting(Refund::amount).containsExactly(29_625L);
+        assertThat(it.order.total()).isEqualTo(52_375).isEqualTo(it.payment.rest());
+    }
+
+    @Test
+    void cancelling_the_last_lines_cancels_the_order() {
+        var it = anOrder().paid();
+
+        assertThat(cancel(it, BOTH_ALMAVIVAS, THE_BAROLO)).isInstanceOf(Outcome.Settled.class);
+
+        assertThat(it.event(OrderCancelRequested.class).note()).isEqualTo(BY_CUSTOMER.note());
+        assertThat(cancel(it, ONE_ALMAVIVA)).isInstanceOf(Outcome.Settled.class);
+        it.assertUnchanged();
+    }
+
+    @Test
+    void what_cannot_be_cancelled_is_refused() {
+        assertThat(cancel(anOrder().accepted(), new OrderLine(BAROLO, 2)))
+                .isInstanceOf(Outcome.TooMuch.class);
+        assertThat(
+                        List.of(
+                                cancel(anOrder(), THE_BAROLO),
+                                cancel(anOrder().delivered(), THE_BAROLO),
+                                cancel(
+                                        anOrderOfAnEvent(WhenOutOfStock.CANCEL).accepted(),
+                                        THE_BAROLO)))
+                .hasOnlyElementsOfType(Outcome.NotPossible.class);
+    }
+
+    @Test
+    void the_rest_of_an_unpaid_order_must_reach_the_minimum_charge() {
+        assertThat(cancel(anOrder().after(completed(2, 79_604, 0)), BOTH_ALMAVIVAS))
+                .isInstanceOf(Outcome.NotPossible.class);
+        assertThat(cancel(anOrder().after(completed(2, 79_600, 0)), BOTH_ALMAVIVAS))
+                .isInstanceOf(Outcome.Reduced.class);
+        assertThat(cancel(anOrder().after(completed(2, 79_604, 0)).paid(), BOTH_ALMAVIVAS))
+                .isInstanceOf(Outcome.Reduced.class);
+    }
+
+    @Test
+    void a_reduction_is_published_until_its_stock_or_that_of_a_later_one_is_settled() {
+        var it = anOrder().accepted();
+        cancel(it, THE_BAROLO);
+        var first = it.event(OrderReduced.class);
+        repeatAt(it, 29).assertUnchanged();
+        assertThat(repeatAt(it, 30).batch.events()).containsExactly(first);
+        cancel(it, ONE_ALMAVIVA);
+        long second = it.order.version();
+
+        it.after(new OrderStockReduced(ID, 2, CUSTOMER, first.version()));
+        assertThat(repeatAt(it, 60).event(OrderReduced.class).version()).isEqualTo(second);
+        it.after(new OrderStockReduced(ID, 2, CUSTOMER, second + 1));
+        repeatAt(it, 90).assertUnchanged();
+    }
+
+    /// The order costs 82,000 won, of which the Barolo 19,750 and the delivery 3,000.
+    @ParameterizedTest
+    @CsvSource({
+        "1, , 19750, 0, 62250, 3000",
+        "1, 15000, 15000, 4750, 62250, 3000",
+        "1, 20000, 20000, 0, 62000, 3000",
+        "0, 5000, 5000, 0, 77000, 3000",
+        "0, 80000, 80000, 0, 2000, 2000",
+        "0, 82000, 82000, 0, 0, 0"
+    })
+    void an_amount_beyond_the_lines_lowers_the_price_of_what_is_kept(
+            int barolos, Long amount, long refunded, long retained, long total, long deliveryCost) {
+        var it = anOrder().after(completed(2, 1_000, 3_000)).delivered();
+
+        var outcome =
+                barolos == 0 ? refund(it, amount, true) : refund(it, amount, true, THE_BAROLO);
+
+        assertThat(((Outcome.Reduced) outcome).reduction())
+                .extracting(Reduction::amount, Reduction::retained)
+                .containsExactly(refunded, retained);
+        assertThat(List.of(it.order.total(), it.order.bill().deliveryCost()))
+                .containsExactly(total, deliveryCost);
+        assertThat(it.batch.events()).hasSize(barolos);
+    }
+
+    @Test
+    void the_delivery_cost_is_refunded_with_the_last_lines() {
+        var it = anOrder().after(completed(2, 1_000, 3_000)).delivered();
+
+        refund(it, null, false, BOTH_ALMAVIVAS, THE_BAROLO);
+
+        assertThat(it.payment.rest()).isZero();
+        assertThat(it.order.status()).isEqualTo(OrderStatus.DELIVERED);
+    }
+
+    @Test
+    void an_order_with_nothing_left_to_send_ends_and_is_refunded_once() {
+        var it = anOrder().paid();
+
+        assertThat(refund(it, 1L, false, BOTH_ALMAVIVAS, THE_BAROLO))
+                .isInstanceOf(Outcome.Reduced.class);
+
+        assertThat(it.event(OrderCancelRequested.class).writtenOff())
+                .containsExactly(BOTH_ALMAVIVAS, THE_BAROLO);
+        assertThat(it.answered(new RefundDue(it.payment.rest())).refunds.values())
+                .extracting(Refund::amount)
+                .containsExactly(TOTAL);
+    }
+
+    @Test
+    void bottles_of_a_sale_event_are_refunded_together_and_restocked_until_they_are_sent() {
+        var it = anOrderOfAnEvent(WhenOutOfStock.CANCEL).paid();
+
+        assertThat(
+                        List.of(
+                                refund(it, null, true, THE_BAROLO),
+                                refund(it, null, false, BOTH_ALMAVIVAS, THE_BAROLO)))
+                .hasOnlyElementsOfType(Outcome.NotPossible.class);
+        refund(it, null, true, BOTH_ALMAVIVAS, THE_BAROLO);
+        assertThat(it.event(OrderCancelRequested.class).writtenOff()).isNull();
+    }
+
+    @Test
+    void what_cannot_be_refunded_is_refused() {
+        assertThat(
+                        List.of(
+                                refund(anOrder().paid(), TOTAL + 1, true),
+                                refund(anOrder().paid(), null, true, new OrderLine(BAROLO, 2))))
+                .hasOnlyElementsOfType(Outcome.TooMuch.class);
+        assertThat(
+                        List.of(
+                                refund(anOrder().authorized(), 1L, true),
+                                refund(
+                                        anOrder().paid().disputed(dispute(DisputeStatus.OPEN)),
+                                        1L,
+                                        true)))
+                .hasOnlyElementsOfType(Outcome.NotPossible.class);
+    }
+
+    @Test
+    void a_reduction_of_the_version_before_gets_its_refund() {
+        for (var next :
+                List.<Consumer<StoredOrder>>of(
+                        it -> repeatAt(it, 30),
+                        it -> it.after(new OrderStockReduced(ID, 5, CUSTOMER, 9)))) {
+            var it = anOrder().paid();
+            cancel(it, THE_BAROLO);
+            it.refunds.clear();
+
+            next.accept(it);
+
+            assertThat(it.batch.refundCalls()).extracting(Refund::amount).containsExactly(19_750L);
+        }
+    }
+
+    private static StoredOrder repeatAt(StoredOrder it, int seconds) {
+        return it.at(NOON.plusSeconds(seconds)).then(locked -> locked.reductions().handleDue());
+    }
+
+    private static Outcome cancel(StoredOrder it, OrderLine... lines) {
+        return it.change(locked -> locked.reductions().cancel(List.of(lines), BY_CUSTOMER));
+    }
+
+    private static Outcome refund(
+            StoredOrder it, Long amount, boolean restock, OrderLine... lines) {
+        var wanted = new ReduceOrder(List.of(lines), amount, "cork", null, restock);
+        return it.change(locked -> locked.reductions().refund(wanted));
+    }
+}

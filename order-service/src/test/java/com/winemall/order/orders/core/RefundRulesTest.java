@@ -1,0 +1,106 @@
+package com.winemall.order.orders.core;
+
+import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.TOTAL;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static com.winemall.order.orders.core.StoredOrder.dispute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RefundRulesTest {
+
+    private final StoredOrder it = anOrder();
+
+    @Test
+    void the_customer_is_told_once_and_staff_learn_of_a_later_failure() {
+        var asked = requested();
+        answer(new Refunded());
+        assertThat(it.event(OrderRefunded.class).amount()).isEqualTo(TOTAL);
+        assertThat(it.event(OrderRefunded.class).inFull()).isTrue();
+        assertThat(it.batch.visiblyChangedOrders()).hasSize(1);
+        assertThat(answer(new Refunded()).batch.events()).isEmpty();
+        it.then(locked -> locked.refunds().answered(asked, new RefundPending())).assertUnchanged();
+
+        answer(new RefundFailed("card closed"));
+
+        assertThat(it.event(OrderEvent.RefundFailed.class).wasConfirmed()).isTrue();
+    }
+
+    @Test
+    void staff_retry_or_settle_only_a_refund_that_has_failed() {
+        requested();
+        assertThat(retry()).isEmpty();
+        assertThat(settle()).isEmpty();
+
+        assertThat(
+                        answer(new RefundFailed("no"))
+                                .event(OrderEvent.RefundFailed.class)
+                                .wasConfirmed())
+                .isFalse();
+        assertThat(retry()).map(Refund::attempt).contains(2);
+        answer(new RefundFailed("no"));
+        assertThat(settle()).map(Refund::state).contains(RefundState.SETTLED);
+        assertThat(it.event(OrderRefunded.class).settlement()).isEqualTo("Cash");
+    }
+
+    @Test
+    void the_refund_that_leaves_nothing_of_the_payment_says_so() {
+        it.paid();
+
+        assertThat(refunded(TOTAL - 1).inFull()).isNull();
+        assertThat(refunded(1).inFull()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_refund_cannot_be_settled_during_a_dispute(boolean isTestPayment) {
+        it.mode = new PaymentMode("KRW", isTestPayment);
+        requested();
+        answer(new RefundFailed("no"));
+
+        it.disputed(dispute(DisputeStatus.OPEN));
+        assertThat(settle()).isEmpty();
+        it.disputed(dispute(DisputeStatus.CLOSED));
+        assertThat(settle()).isPresent();
+    }
+
+    private Refund requested() {
+        return it.paid().cancelled().answered(new RefundDue(TOTAL)).batch.refundCalls().getFirst();
+    }
+
+    private OrderRefunded refunded(long amount) {
+        var wanted = new ReduceOrder(List.of(), amount, "goodwill", null, false);
+        var asked =
+                it.then(locked -> locked.reductions().refund(wanted))
+                        .batch
+                        .refundCalls()
+                        .getFirst();
+        return it.then(locked -> locked.refunds().answered(asked, new Refunded()))
+                .event(OrderRefunded.class);
+    }
+
+    private StoredOrder answer(RefundAnswer answer) {
+        return it.then(locked -> locked.refunds().answered(it.refunds.get(ID.value()), answer));
+    }
+
+    private Optional<Refund> retry() {
+        return it.change(locked -> locked.refunds().retry(ID.value()));
+    }
+
+    private Optional<Refund> settle() {
+        return it.change(locked -> locked.refunds().settle(ID.value(), "Cash", "Lee"));
+    }
+}

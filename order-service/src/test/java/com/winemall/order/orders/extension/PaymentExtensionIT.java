@@ -1,0 +1,115 @@
+package com.winemall.order.orders.extension;
+
+import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.Shop.ALMAVIVA;
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.WINDOW;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.contracts.product.ProductCommand;
+import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
+import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
+import com.winemall.contracts.reply.OrderReply;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.test.TestTopic;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+@OrderServiceTest
+class PaymentExtensionIT {
+
+    @AutoClose
+    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
+
+    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
+    @AutoClose private final Shop shop;
+
+    PaymentExtensionIT(@LocalServerPort int port) {
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void the_stock_is_held_for_longer_before_the_deadline_moves() {
+        var order = shop.accepted();
+        var dueAt = shop.get(order).time("paymentDueAt");
+        var answer = extend(order);
+
+        var command = command(order, 1);
+        assertThat(command.lines())
+                .containsExactly(new OrderLine(ALMAVIVA, 2), new OrderLine(BAROLO, 1));
+        assertThat(command.until()).isAfter(dueAt.plus(WINDOW));
+        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(dueAt);
+        grant(command);
+
+        answer.join().expect(200);
+        assertThat(answer.join().time("paymentDueAt")).isEqualTo(dueAt.plus(WINDOW));
+        var told = shop.saga.await(order, PaymentExtended.class);
+        assertThat(told.paymentDueAt()).isEqualTo(dueAt.plus(WINDOW));
+        assertThat(told.heldUntil()).isEqualTo(command.until());
+    }
+
+    @Test
+    void a_queue_behind_the_wine_leaves_the_deadline_as_it_is() {
+        var order = shop.accepted();
+        var before = shop.get(order).time("paymentDueAt");
+        var answer = extend(order);
+
+        replies.send(new HoldNotExtended(command(order, 1).commandId(), order));
+
+        answer.join().assertProblem(409, "OTHERS_WAIT");
+        assertThat(shop.get(order).time("paymentDueAt")).isEqualTo(before);
+    }
+
+    @Test
+    void a_late_reply_moves_the_deadline() {
+        var order = shop.accepted();
+        var before = shop.get(order).time("paymentDueAt");
+
+        var unanswered = shop.customer.post(order, "payment-extensions");
+        grant(command(order, 1));
+        grant(command(order, 1));
+
+        unanswered.expect(503);
+        await().until(() -> shop.get(order).time("paymentDueAt").equals(before.plus(WINDOW)));
+    }
+
+    @Test
+    void an_order_that_cannot_be_paid_gets_no_more_time() {
+        var undecided = shop.placed();
+        var ended = shop.accepted();
+        shop.customer.post(ended, "cancellation");
+
+        for (var order : new OrderId[] {undecided, ended}) {
+            var refused = shop.customer.post(order, "payment-extensions");
+            refused.assertProblem(409, "WRONG_STATUS");
+        }
+        shop.newCustomer().post(undecided, "payment-extensions").expect(404);
+    }
+
+    private CompletableFuture<Answer> extend(OrderId order) {
+        return inBackground(() -> shop.customer.post(order, "payment-extensions"));
+    }
+
+    private ExtendHold command(OrderId order, int number) {
+        return (ExtendHold)
+                commands.await(it ->
+                        it instanceof ExtendHold extend
+                                && extend.commandId()
+                                        .value()
+                                        .equals(order + "/extension/" + number));
+    }
+
+    private void grant(ExtendHold command) {
+        replies.send(new HoldExtended(command.commandId(), command.orderId(), command.until()));
+    }
+}

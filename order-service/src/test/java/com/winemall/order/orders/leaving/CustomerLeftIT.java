@@ -1,0 +1,113 @@
+package com.winemall.order.orders.leaving;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.test.TestTopic;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
+
+@OrderServiceTest
+class CustomerLeftIT {
+
+    private final JdbcClient jdbc;
+    private final FormerCustomers customers;
+    @AutoClose private final Shop shop;
+
+    CustomerLeftIT(JdbcClient jdbc, FormerCustomers customers, @LocalServerPort int port) {
+        this.jdbc = jdbc;
+        this.customers = customers;
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void unpaid_orders_end_and_only_contracts_keep_their_address() {
+        var unpaid = orderToAddress();
+        var contract = orderToAddress();
+        wasPaid(contract);
+        assertThat(shop.get(contract).text("termsVersion")).isEqualTo("2026-12-20");
+
+        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
+            members.send(new CustomerLeft(shop.customer.id(), 3, Instant.now()));
+        }
+
+        shop.customer.awaitStatus(unpaid, "CANCELLED");
+        shop.customer.awaitStatus(contract, "CANCELLED");
+        customers.deletePersonalData();
+        assertThat(shop.get(unpaid).has("fulfilment")).isFalse();
+        assertThat(shop.get(contract).has("fulfilment")).isTrue();
+        assertThat(
+                        jdbc.sql(
+                                        "select id from customer_order where customer_id = :id and delivery_note is not null")
+                                .param("id", shop.customer.id().value())
+                                .query(UUID.class)
+                                .list())
+                .containsExactly(contract.value());
+
+        jdbc.sql(
+                        """
+                        update customer_order
+                        set updated_at = now() - interval '5 years 2 days'
+                        where id = :id
+                        """)
+                .param("id", contract.value())
+                .update();
+        customers.deletePersonalData();
+        assertThat(shop.get(contract).has("fulfilment")).isFalse();
+        jdbc.sql("delete from payment where order_id = :id").param("id", contract.value()).update();
+    }
+
+    @Test
+    void the_orders_of_customers_who_left_earlier_are_read_by_the_timer_only(
+            @Autowired TransactionOperations transaction) {
+        var order = orderToAddress();
+        jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
+                .param("id", shop.customer.id().value())
+                .update();
+
+        var another = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, Instant.now());
+        transaction.executeWithoutResult(_ -> customers.handle(List.of(another)));
+
+        var afterPoll = shop.get(order).text("status");
+        customers.cancelOrders();
+
+        assertThat(afterPoll).isEqualTo("NOTPAYED");
+        assertThat(shop.get(order).text("status")).isEqualTo("CANCELLED");
+    }
+
+    private OrderId orderToAddress() {
+        var checkout =
+                """
+                ,"termsVersion":"2026-12-20",
+                "fulfilment":{"type":"DELIVERY","note":"Ring","address":{
+                  "recipient":"Kim","phone":"010","postalCode":"04524",
+                  "line1":"1 Sejong-daero","country":"KR"}}
+                """;
+        return shop.accept(shop.order(checkout).orderId());
+    }
+
+    private void wasPaid(OrderId order) {
+        jdbc.sql(
+                        """
+                        insert into payment (
+                            order_id, amount, status, attempt, authorize_until, captured_at,
+                            refunded_at, updated_at)
+                        values (:id, 0, 'RETURNED', 1, now(), now(), now(), now())
+                        """)
+                .param("id", order.value())
+                .update();
+    }
+}

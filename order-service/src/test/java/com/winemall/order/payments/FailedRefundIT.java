@@ -1,0 +1,152 @@
+package com.winemall.order.payments;
+
+import static com.winemall.order.Shop.TOTAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Refunds that take long, are refused, or fail.
+@OrderServiceTest
+class FailedRefundIT {
+
+    private static final String BY_TRANSFER = "{\"settlement\":\"Bank transfer\"}";
+
+    private final RememberingProvider provider;
+    private final JdbcClient jdbc;
+    @AutoClose private final Shop shop;
+
+    FailedRefundIT(RememberingProvider provider, JdbcClient jdbc, @LocalServerPort int port) {
+        this.provider = provider;
+        this.jdbc = jdbc;
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void a_pending_refund_is_on_its_way_until_it_has_succeeded() {
+        var order = cancelledWith(new RefundPending());
+        shop.awaitRefunds(order, "ACCEPTED");
+        assertThat(shop.get(order, "/refunds?all=true").text("/0/status")).isEqualTo("PENDING");
+        assertThat(shop.saga.received(OrderRefunded.class, it -> it.orderId().equals(order)))
+                .isEmpty();
+        assertThat(act(order, "settlement", BY_TRANSFER).code()).isEqualTo("REFUND_NOT_FAILED");
+
+        provider.endRefunds(order, new Refunded());
+
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(TOTAL);
+        assertThat(refundCalls(order)).isEqualTo(1);
+    }
+
+    @Test
+    void staff_settle_a_refund_that_failed_after_it_was_confirmed() {
+        var order = cancelledWith(new Refunded());
+        shop.saga.await(order, OrderRefunded.class);
+
+        provider.endRefunds(order, new RefundFailed("expired_or_canceled_card"));
+        shop.report(order);
+
+        var failure = failure(order);
+        assertThat(failure.reason()).isEqualTo("expired_or_canceled_card");
+        assertThat(failure.wasConfirmed()).isTrue();
+        assertThat(shop.admin.get("/api/payments/refunds?state=FAILED&size=100").values("orderId"))
+                .contains(order.toString());
+        act(order, "settlement", "{\"settlement\":\" \"}").expect(400);
+        shop.customer
+                .post("/api/payments/refunds/" + order + "/settlement", BY_TRANSFER)
+                .expect(403);
+
+        assertThat(act(order, "settlement", BY_TRANSFER).text("state")).isEqualTo("SETTLED");
+
+        var told = shop.saga.await(2, order, OrderRefunded.class);
+        assertThat(told.getLast().settlement()).isEqualTo("Bank transfer");
+        assertThat(act(order, "retry", "{}").code()).isEqualTo("REFUND_NOT_FAILED");
+        assertThat(refundCalls(order)).isEqualTo(1);
+        // The provider keeps the money, and that is no difference.
+        jdbc.sql("update payment set updated_at = now() - interval '1 minute' where order_id = :id")
+                .param("id", order.value())
+                .update();
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void a_refused_refund_is_asked_for_three_times_and_then_only_by_staff() {
+        var order = shop.delivered();
+        provider.answerRefunds(order, new RefundRefused("balance too low"));
+
+        var refund = shop.refund(order, 5_000).text("id");
+
+        assertThat(failure(order).amount()).isEqualTo(5_000);
+        assertThat(refundCalls(order)).isEqualTo(3);
+
+        provider.answerRefunds(order, new Refunded());
+        act(refund, "retry", "{}").expect(200);
+
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
+        assertThat(provider.booksOf(order).returned()).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_refund_that_can_never_work_is_asked_for_once() {
+        var order = cancelledWith(new RefundFailed("MAX_CANCEL_COUNT_REACHED"));
+
+        assertThat(failure(order).wasConfirmed()).isFalse();
+
+        shop.awaitRefunds(order, "FAILED");
+        assertThat(refundCalls(order)).isEqualTo(1);
+        assertThat(shop.get(order, "/refunds").body()).isEmpty();
+        assertThat(act(UUID.randomUUID(), "retry", "{}").code()).isEqualTo("REFUND_NOT_FOUND");
+    }
+
+    @Test
+    void a_reduction_of_the_version_before_gets_its_refund() {
+        var order = shop.delivered();
+
+        jdbc.sql(
+                        """
+                        with paid as (update payment set refunded = 5000 where order_id = :order)
+                        insert into order_reduction (
+                            id, order_id, order_version, removed, amount, retained, requested_at, due_at)
+                        values (gen_random_uuid(), :order, 9, '[]', 5000, -5000, now(), now())
+                        """)
+                .param("order", order.value())
+                .update();
+
+        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    private OrderId cancelledWith(RefundAnswer answer) {
+        var order = shop.paid();
+        provider.answerRefunds(order, answer);
+        shop.customer.post(order, "cancellation");
+        return order;
+    }
+
+    private Answer act(Object refund, String action, String body) {
+        return shop.admin.post("/api/payments/refunds/" + refund + "/" + action, body);
+    }
+
+    private OrderEvent.RefundFailed failure(OrderId order) {
+        return shop.saga.await(order, OrderEvent.RefundFailed.class);
+    }
+
+    private long refundCalls(OrderId order) {
+        return provider.callsAbout(order).stream()
+                .filter(call -> call.contains("/refund/"))
+                .count();
+    }
+}

@@ -1,0 +1,671 @@
+package com.winemall.order.payments;
+
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.Shop.TOTAL;
+import static com.winemall.order.Shop.WINDOW;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderDelivered;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.OrderEvent.OrderShipped;
+import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Saga;
+import com.winemall.order.Shop;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.payments.RememberingProvider.Books;
+import com.winemall.order.payments.reconciliation.Reconciliation;
+import io.github.resilience4j.bulkhead.BulkheadConfig;
+import io.github.resilience4j.bulkhead.BulkheadRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@OrderServiceTest
+class PaymentIT {
+
+    private final JdbcClient jdbc;
+    private final RememberingProvider provider;
+    private final Reconciliation reconciliation;
+    @AutoClose private final Shop shop;
+    private final Saga saga;
+    private final Client customer;
+
+    PaymentIT(
+            JdbcClient jdbc,
+            RememberingProvider provider,
+            Reconciliation reconciliation,
+            @LocalServerPort int port) {
+        this.jdbc = jdbc;
+        this.provider = provider;
+        this.reconciliation = reconciliation;
+        this.shop = new Shop(port);
+        this.saga = shop.saga;
+        this.customer = shop.customer;
+    }
+
+    @AfterEach
+    void bring_the_provider_back() {
+        provider.down(false);
+    }
+
+    // Successful payments.
+
+    @Test
+    void a_payment_whose_turn_does_not_come_changes_nothing(@Autowired BulkheadRegistry bulkheads) {
+        var order = shop.accepted();
+        var turns = bulkheads.bulkhead("payments");
+        var config = turns.getBulkheadConfig();
+        turns.changeConfig(
+                BulkheadConfig.custom()
+                        .maxConcurrentCalls(0)
+                        .maxWaitDuration(Duration.ofMillis(50))
+                        .build());
+        try {
+            assertThat(customer.pay(order, "tok_ok").expect(503).text("code"))
+                    .isEqualTo("SERVICE_UNAVAILABLE");
+            assertThat(customer.get("/api/orders/" + order).text("status")).isEqualTo("NOTPAYED");
+        } finally {
+            turns.changeConfig(config);
+        }
+
+        shop.pay(order);
+
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
+    }
+
+    @Test
+    void money_is_captured_only_after_the_stock_is_committed() {
+        var order = shop.accepted();
+        var answer = shop.startPaying(order, customer);
+        var authorized = saga.await(order, PaymentAuthorized.class);
+        assertThat(provider.booksOf(order).money()).isEqualTo(Money.AUTHORIZED);
+        assertThat(authorized.version()).isGreaterThan(2);
+
+        saga.commitStock(order);
+
+        answer.join().expect(200);
+        assertThat(answer.join().text("status")).isEqualTo("PREPARING");
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
+        var paid = saga.await(order, OrderPaid.class);
+        assertThat(paid.units()).isEqualTo(3);
+        assertThat(paid.total()).isEqualTo(TOTAL);
+        assertThat(Objects.requireNonNull(paid.purchase()).lines())
+                .extracting(PricedLine::quantity)
+                .containsExactly(2, 1);
+        assertThat(paid.version()).isGreaterThan(authorized.version());
+        assertThat(payment(order)).isEqualTo("CAPTURED");
+    }
+
+    @Test
+    void a_payment_is_answered_202_while_the_stock_is_not_committed() {
+        var order = shop.accepted();
+
+        var answer = customer.pay(order, "tok_ok");
+
+        answer.expect(202);
+        assertThat(answer.text("status")).isEqualTo("PAYING");
+        saga.commitStock(order);
+        customer.awaitStatus(order, "PREPARING");
+        saga.send(new OrderStockCommitted(order, 6, customer.id()));
+        saga.send(new OrderStockCommitted(order, 6, customer.id()));
+        assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
+    }
+
+    @Test
+    void a_late_outcome_from_before_the_payment_does_not_end_the_wait(
+            @Autowired Orders orders, @Autowired OrderWatchers watchers) {
+        var order = shop.accepted();
+        var before = orders.find(order).orElseThrow();
+        var answer = shop.startPaying(order, customer);
+
+        watchers.changed(before);
+        saga.commitStock(order);
+
+        answer.join().expect(200);
+    }
+
+    @Test
+    void a_free_order_is_paid_without_the_provider() {
+        var order = shop.placed();
+        saga.send(Shop.completed(order, 80_000, 0, WINDOW));
+        saga.await(order, PaymentAuthorized.class);
+
+        saga.commitStock(order);
+
+        customer.awaitStatus(order, "PREPARING");
+        assertThat(provider.callsAbout(order)).isEmpty();
+        assertThat(shop.brokenChecks()).isEmpty();
+        customer.post(order, "cancellation").expect(202);
+        await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
+        assertThat(provider.callsAbout(order)).isEmpty();
+    }
+
+    @Test
+    void a_payment_that_needs_another_step_is_paid_after_it() {
+        var order = shop.accepted();
+
+        var answer = customer.pay(order, "tok_action");
+
+        answer.assertProblem(402, "PAYMENT_ACTION_REQUIRED");
+        assertThat(answer.text("url")).isEqualTo("https://pay.test/3ds");
+        assertThat(status(order)).isEqualTo("NOTPAYED");
+        shop.pay(order);
+    }
+
+    // The provider's webhooks.
+
+    @Test
+    void a_payment_whose_browser_never_came_back_is_confirmed() {
+        var order = shop.accepted();
+
+        var reported = inBackground(() -> shop.webhook("good", order + " pay_1"));
+        saga.await(order, PaymentAuthorized.class);
+        var late = customer.pay(order, "pay_1");
+        saga.commitStock(order);
+
+        reported.join().expect(204);
+        assertThat(late.code()).isEqualTo("NOT_PAYABLE");
+        customer.awaitStatus(order, "PREPARING");
+        shop.report(order + " pay_1");
+        shop.report(new OrderId(UUID.randomUUID()) + " pay_1");
+        assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
+        assertThat(provider.callsAbout(order)).hasSize(2);
+    }
+
+    /// A window that does not wait for our confirmation, and a browser that never came back.
+    @Test
+    void a_charge_that_we_never_confirmed_is_refunded_when_its_order_has_ended() {
+        var order = shop.accepted();
+        customer.post(order, "cancellation");
+        provider.chargeLate(order, TOTAL);
+
+        shop.report(order + " pay_1");
+
+        var refunded = saga.await(order, OrderRefunded.class);
+        assertThat(refunded.amount()).isEqualTo(TOTAL);
+        assertThat(provider.booksOf(order).money()).isEqualTo(Money.RETURNED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KRW, true", "EUR, false"})
+    void a_test_payment_or_another_currency_pays_no_order_and_goes_back(
+            String currency, boolean test) {
+        var order = shop.accepted();
+        customer.pay(order, "tok_declined");
+        provider.paysIn(order, new PaymentMode(currency, test));
+        provider.chargeLate(order, TOTAL);
+
+        var refused = customer.pay(order, "pay_1");
+
+        assertThat(refused.code()).isEqualTo("PAYMENT_DECLINED");
+        assertThat(refused.has("noMoneyMoved")).isFalse();
+        assertThat(status(order)).isEqualTo("NOTPAYED");
+        customer.post(order, "cancellation");
+        saga.await(order, OrderRefunded.class);
+        assertThat(provider.booksOf(order).money()).isEqualTo(Money.RETURNED);
+    }
+
+    @Test
+    void a_forged_webhook_changes_nothing() {
+        var order = shop.accepted();
+
+        shop.webhook("forged", order + " pay_1").expect(401);
+
+        assertThat(status(order)).isEqualTo("NOTPAYED");
+        assertThat(provider.callsAbout(order)).isEmpty();
+    }
+
+    // Errors of the provider.
+
+    @Test
+    void after_a_declined_card_another_one_can_pay() {
+        var order = shop.accepted();
+
+        var declined = customer.pay(order, "tok_declined");
+
+        declined.assertProblem(402, "PAYMENT_DECLINED");
+        assertThat(declined.at("/noMoneyMoved").asBoolean()).isTrue();
+        assertThat(status(order)).isEqualTo("NOTPAYED");
+        shop.pay(order);
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(Money.CAPTURED, 2, TOTAL, TOTAL, 0));
+    }
+
+    @Test
+    void while_the_provider_is_down_the_order_stays_payable() {
+        var order = shop.accepted();
+
+        var unavailable = customer.pay(order, "tok_unavailable");
+
+        unavailable.assertProblem(503, "PAYMENT_UNAVAILABLE");
+        assertThat(unavailable.body().toString()).doesNotContainIgnoringCase("money");
+        assertThat(status(order)).isEqualTo("NOTPAYED");
+        shop.pay(order);
+    }
+
+    // Deadlines.
+
+    @Test
+    void a_late_payment_is_refused_before_money_moves() {
+        var order = shop.timedOut();
+
+        var late = customer.pay(order, "tok_ok");
+
+        late.assertProblem(410, "PAYMENT_WINDOW_CLOSED");
+        assertThat(provider.callsAbout(order)).isEmpty();
+    }
+
+    @Test
+    void either_the_payment_or_the_deadline_wins() {
+        int count = 300;
+        var placed = atOnce(count, _ -> shop.placed());
+        placed.forEach(order -> saga.send(Shop.completed(order, Shop.DISCOUNT, 0, WINDOW)));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(countOf("NOTPAYED")).isEqualTo(count));
+        var due = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MILLIS);
+        jdbc.sql(
+                        """
+                        update customer_order
+                        set payment_due_at = :due, due_at = :due
+                        where customer_id = :customer
+                        """)
+                .param("due", due.atOffset(ZoneOffset.UTC))
+                .param("customer", customer.id().value())
+                .update();
+
+        IntFunction<Integer> payment =
+                i -> {
+                    // From 20 ms before the deadline to 20 ms after it.
+                    LockSupport.parkUntil(due.toEpochMilli() - 20 + i % 41);
+                    return customer.pay(placed.get(i), "tok_ok").status();
+                };
+        var answers = inBackground(() -> atOnce(count, payment));
+        commitStockUntilDone(answers, placed);
+
+        // Requests may get 503 from a busy database; the orders continue all the same.
+        assertThat(answers.join()).isSubsetOf(200, 202, 410, 503);
+        for (var order : placed) {
+            var expected = status(order).equals("PREPARING") ? TOTAL : 0;
+            assertThat(provider.booksOf(order).captured()).as("%s", order).isEqualTo(expected);
+            if (expected == 0) {
+                assertThat(provider.booksOf(order).authorized()).isZero();
+            }
+        }
+    }
+
+    // Concurrent requests.
+
+    @Test
+    void many_simultaneous_payments_charge_once() {
+        var order = shop.accepted();
+
+        // In two of the provider's windows.
+        var answers = atOnce(20, i -> customer.pay(order, "pay_" + i % 2));
+
+        assertThat(answers.stream().filter(answer -> answer.status() == 202)).hasSize(1);
+        assertThat(answers.stream().filter(answer -> answer.status() != 202))
+                .allMatch(answer -> answer.status() == 409)
+                .allMatch(answer -> answer.code().equals("NOT_PAYABLE"));
+        assertThat(provider.callsAbout(order)).hasSize(1);
+    }
+
+    @Test
+    void either_the_payment_or_the_cancellation_wins() {
+        List<CompletableFuture<?>> races = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            var order = shop.accepted();
+            races.add(
+                    CompletableFuture.runAsync(
+                            () -> assertOneWins(order), Thread::startVirtualThread));
+            // A payment that has won is answered after seconds; the next race begins before.
+            await().until(() -> !status(order).equals("NOTPAYED"));
+        }
+        races.forEach(CompletableFuture::join);
+    }
+
+    private void assertOneWins(OrderId order) {
+        var start = new Phaser(2);
+        var paying =
+                inBackground(() -> {
+                    start.arriveAndAwaitAdvance();
+                    return customer.pay(order, "tok_ok");
+                });
+        var cancelling =
+                inBackground(() -> {
+                    start.arriveAndAwaitAdvance();
+                    return customer.post(order, "cancellation", "{}");
+                });
+
+        if (cancelling.join().status() == 202) {
+            paying.join().expect(409);
+            assertThat(status(order)).isEqualTo("CANCELLED");
+            assertThat(provider.booksOf(order).authorized()).isZero();
+        } else {
+            cancelling.join().expect(409);
+            paying.join().expect(202);
+            assertThat(status(order)).isEqualTo("PAYING");
+        }
+    }
+
+    @Test
+    void a_cancellation_waits_for_the_payment() {
+        var order = shop.accepted();
+        var paying = shop.startPaying(order, customer);
+        var cancelling = inBackground(() -> customer.post(order, "cancellation"));
+
+        saga.commitStock(order);
+
+        cancelling.join().expect(202);
+        assertThat(cancelling.join().text("status")).isEqualTo("CANCELLED");
+        assertThat(paying.join().status()).isIn(200, 409);
+        saga.await(order, OrderRefunded.class);
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(Money.RETURNED, 1, TOTAL, TOTAL, TOTAL));
+    }
+
+    // Releases and refunds.
+
+    @Test
+    void the_authorisation_is_released_if_the_stock_is_lost() {
+        var order = shop.accepted();
+        var answer = shop.startPaying(order, customer);
+
+        saga.cancel(order, CancelReason.STOCK_LOST);
+
+        answer.join().expect(409);
+        assertThat(status(order)).isEqualTo("CANCELLED");
+        await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(Money.RETURNED, 1, TOTAL, 0, TOTAL));
+    }
+
+    @Test
+    void a_paid_order_that_is_cancelled_is_refunded() {
+        var order = shop.paid();
+        provider.down(true);
+
+        customer.post(order, "cancellation").expect(202);
+
+        var request = saga.await(order, OrderCancelRequested.class);
+        assertThat(request.reason()).isEqualTo(CancelReason.CUSTOMER_REQUEST);
+        assertThat(status(order)).isEqualTo("CANCELLED");
+        await().untilAsserted(() ->
+                assertThat(shop.get(order, "/refunds?all=true").values("status"))
+                        .containsExactly("PENDING"));
+        provider.down(false);
+        var refunded = saga.await(order, OrderRefunded.class);
+        assertThat(refunded.amount()).isEqualTo(TOTAL);
+        assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL);
+        assertThat(payment(order)).isEqualTo("RETURNED");
+        saga.cancel(order, CancelReason.CUSTOMER_REQUEST);
+        saga.cancel(order, CancelReason.CUSTOMER_REQUEST);
+        customer.post(order, "cancellation").expect(202);
+        assertThat(provider.booksOf(order).returned()).isEqualTo(TOTAL);
+    }
+
+    // Crashes and outages.
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tok_ok", "tok_lost_reply"})
+    void a_payment_continues_after_a_crash_before_the_authorisation(String card) {
+        var order = shop.accepted();
+
+        leftBehind(order, "AUTHORIZING", card);
+
+        saga.await(order, PaymentAuthorized.class);
+        saga.commitStock(order);
+        customer.awaitStatus(order, "PREPARING");
+        assertThat(provider.booksOf(order))
+                .isEqualTo(new Books(Money.CAPTURED, 1, TOTAL, TOTAL, 0));
+    }
+
+    @Test
+    void a_capture_is_repeated_once_the_provider_is_back() {
+        var order = shop.accepted();
+        var answer = shop.startPaying(order, customer);
+        provider.down(true);
+        saga.commitStock(order);
+        await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("CAPTURING"));
+        await().untilAsserted(() -> assertThat(failures(order)).isGreaterThan(2));
+
+        provider.down(false);
+
+        assertThat(answer.join().status()).isIn(200, 202);
+
+        customer.awaitStatus(order, "PREPARING");
+        assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
+    }
+
+    // The provider's ledger.
+
+    @Test
+    void differences_from_the_providers_ledger_are_found() {
+        shop.paid();
+        assertThat(shop.brokenChecks()).isEmpty();
+        var unknown = new Charge(new OrderId(UUID.randomUUID()), 100, 1, null);
+        provider.authorize(unknown, new PaymentToken("tok_ok"));
+        var cheated = shop.paid();
+        jdbc.sql("update payment set amount = 1 where order_id = :id")
+                .param("id", cheated.value())
+                .update();
+
+        var broken = shop.brokenChecks();
+
+        assertThat(broken).hasSize(2);
+        assertThat(broken.get(0)).contains("remaining bottles cost", cheated.toString());
+        assertThat(broken.get(1)).contains("provider's ledger", unknown.orderId().toString());
+        provider.release(unknown);
+        jdbc.sql("update payment set amount = :total where order_id = :id")
+                .param("total", TOTAL)
+                .param("id", cheated.value())
+                .update();
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void payments_from_before_the_shop_went_live_are_left_out() {
+        var order = shop.paid();
+        jdbc.sql(
+                        "update payment set test = true, updated_at = now() - interval '1 minute' where order_id = :id")
+                .param("id", order.value())
+                .update();
+        provider.forget(order);
+
+        assertThat(differences()).doesNotContain(order.toString());
+        assertThat(shop.brokenChecks()).isEmpty();
+        customer.post(order, "cancellation");
+        await().untilAsserted(() -> assertThat(payment(order)).isEqualTo("RETURNED"));
+        assertThat(provider.callsAbout(order)).hasSize(2);
+    }
+
+    @Test
+    void differences_are_listed_until_they_are_resolved() {
+        var unknown = new Charge(new OrderId(UUID.randomUUID()), 100, 1, null);
+        provider.authorize(unknown, new PaymentToken("tok_ok"));
+
+        assertThat(differences()).contains(unknown.orderId() + " UNKNOWN_HERE");
+
+        provider.release(unknown);
+        assertThat(differences()).doesNotContain(unknown.orderId().toString());
+        customer.get("/api/payments/differences").expect(403);
+    }
+
+    /// As the next comparison finds them.
+    private String differences() {
+        jdbc.sql("update payment_reconciliation set due_at = now()").update();
+        reconciliation.reconcileIfDue();
+        var support = shop.newStaff("SUPPORT");
+        return support.get("/api/payments/differences?size=100")
+                .at("/content")
+                .valueStream()
+                .map(it -> it.get("id").asString() + " " + it.get("kind").asString())
+                .collect(Collectors.joining(", "));
+    }
+
+    // Delivery.
+
+    @Test
+    void a_paid_order_is_sent_and_arrives() {
+        var order = shop.paid();
+        var shipment = "{\"carrier\":\"Korea Post\",\"trackingNumber\":\"KP 1\"}";
+        customer.post(order, "shipment", shipment).expect(403);
+        assertThat(shop.admin.post(order, "delivery", "{}").code()).isEqualTo("WRONG_STATUS");
+        shop.admin.post(order, "shipment", "{}").expect(400);
+
+        var shipped = shop.admin.post(order, "shipment", shipment);
+        var cancelled = customer.post(order, "cancellation");
+        var delivered = shop.admin.post(order, "delivery");
+
+        shipped.expect(200);
+        assertThat(shipped.text("status")).isEqualTo("SHIPPING");
+        cancelled.assertProblem(409, "NOT_CANCELLABLE");
+        assertThat(cancelled.number("status")).isEqualTo(409);
+        assertThat(delivered.text("status")).isEqualTo("DELIVERED");
+        var event = saga.await(order, OrderShipped.class);
+        assertThat(event.carrier()).isEqualTo("Korea Post");
+        saga.await(order, OrderDelivered.class);
+    }
+
+    // Invalid requests.
+
+    @Test
+    void an_invalid_payment_changes_nothing() {
+        var order = shop.accepted();
+        for (var wrong :
+                List.of(
+                        "{}",
+                        "{\"method\":\"CARD\"}",
+                        "{\"token\":\"tok_ok\"}",
+                        "{\"method\":\"CASH\",\"token\":\"tok_ok\"}",
+                        "{\"method\":\"CARD\",\"token\":\" \"}",
+                        "{\"method\":\"CARD\",\"token\":\"" + "x".repeat(2001) + "\"}",
+                        "{\"method\":0,\"token\":\"tok_ok\"}",
+                        "garbage",
+                        "[]")) {
+            assertThat(customer.post(order, "payment", wrong).status()).as(wrong).isEqualTo(400);
+        }
+        var stranger = shop.newCustomer();
+        stranger.pay(order, "tok_ok").expect(404);
+        shop.admin.pay(order, "tok_ok").expect(404);
+        customer.pay(new OrderId(UUID.randomUUID()), "tok_ok").expect(404);
+        assertThat(status(order)).isEqualTo("NOTPAYED");
+        assertThat(provider.callsAbout(order)).isEmpty();
+    }
+
+    @Test
+    void a_pending_order_cannot_be_paid() {
+        var order = shop.placed();
+
+        var answer = customer.pay(order, "tok_ok");
+
+        answer.assertProblem(409, "NOT_PAYABLE");
+    }
+
+    // Helpers.
+
+    /// The rows of a payment whose instance has crashed.
+    private void leftBehind(OrderId order, String status, String card) {
+        jdbc.sql(
+                        """
+                        with paying as (
+                            update customer_order
+                            set status = 'PAYING', due_at = null, version = version + 1
+                            where id = :id
+                            returning id, total, payment_due_at)
+                        insert into payment (
+                            order_id, amount, status, attempt, token, authorize_until, due_at,
+                            updated_at)
+                        select id, total, :status, 1, :card, payment_due_at, now(), now()
+                        from paying
+                        """)
+                .param("id", order.value())
+                .param("status", status)
+                .param("card", card)
+                .update();
+    }
+
+    private String status(OrderId order) {
+        return jdbc.sql("select status from customer_order where id = :id")
+                .param("id", order.value())
+                .query(String.class)
+                .single();
+    }
+
+    private String payment(OrderId order) {
+        return jdbc.sql("select status from payment where order_id = :id")
+                .param("id", order.value())
+                .query(String.class)
+                .optional()
+                .orElse("none");
+    }
+
+    private int failures(OrderId order) {
+        return jdbc.sql("select failures from payment where order_id = :id")
+                .param("id", order.value())
+                .query(Integer.class)
+                .single();
+    }
+
+    private long countOf(String status) {
+        return jdbc.sql(
+                        """
+                        select count(*)
+                        from customer_order
+                        where customer_id = :customer and status = :status
+                        """)
+                .params(Map.of("customer", customer.id().value(), "status", status))
+                .query(Long.class)
+                .single();
+    }
+
+    /// Commits the stock of each order as soon as its money is authorised.
+    private void commitStockUntilDone(CompletableFuture<?> paying, List<OrderId> orders) {
+        Set<OrderId> waiting = new HashSet<>(orders);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> {
+                    saga.received(PaymentAuthorized.class, it -> waiting.remove(it.orderId()))
+                            .forEach(it -> saga.commitStock(it.orderId()));
+                    return paying.isDone()
+                            && countOf("PREPARING") + countOf("TIMEOUT") == orders.size();
+                });
+    }
+}

@@ -1,0 +1,70 @@
+package com.winemall.order.payments;
+
+import static com.winemall.order.Shop.TOTAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+@OrderServiceTest
+class PaymentSessionIT {
+
+    @AutoClose private final Shop shop;
+    private final int port;
+
+    PaymentSessionIT(@LocalServerPort int port) {
+        this.port = port;
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void the_browser_is_told_where_to_pay_and_how_much() {
+        var order = shop.accepted();
+
+        var session = shop.customer.post(order, "payment-sessions");
+
+        session.expect(201);
+        assertThat(session.text("url"))
+                .isEqualTo("https://pay.test/?back=http://127.0.0.1:" + port + "/orders/" + order);
+        assertThat(session.number("amount")).isEqualTo(TOTAL);
+        assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");
+    }
+
+    @Test
+    void behind_the_gateway_the_browser_comes_back_to_the_address_it_knows() {
+        var order = shop.accepted();
+        var forwarded =
+                shop.customer.with("X-Forwarded-Proto", "https").with("X-Forwarded-Port", "443");
+
+        var session = forwarded.post(order, "payment-sessions");
+
+        assertThat(session.text("url"))
+                .isEqualTo("https://pay.test/?back=https://127.0.0.1/orders/" + order);
+    }
+
+    @Test
+    void an_order_that_began_without_a_checkout_remembers_the_terms_shown_at_its_payment() {
+        var order = shop.accepted();
+        var path = "/api/orders/" + order + "/payment-sessions";
+
+        shop.customer.post(path, "{\"termsVersion\":\"2026-12-20\"}");
+        shop.customer.post(path, "{\"termsVersion\":\"2027-01-01\"}");
+
+        assertThat(shop.get(order).text("termsVersion")).isEqualTo("2026-12-20");
+    }
+
+    @Test
+    void only_an_order_that_can_be_paid_leads_there() {
+        var undecided = shop.placed();
+        var late = shop.timedOut();
+
+        assertThat(shop.customer.post(undecided, "payment-sessions").code())
+                .isEqualTo("NOT_PAYABLE");
+        assertThat(shop.customer.post(late, "payment-sessions").code())
+                .isEqualTo("PAYMENT_WINDOW_CLOSED");
+        shop.newCustomer().post(undecided, "payment-sessions").expect(404);
+    }
+}

@@ -1,0 +1,454 @@
+package com.winemall.order.payments.portone;
+
+import static com.winemall.order.payments.RememberingProvider.WON;
+import static com.winemall.order.payments.portone.PortOneAnswers.cancellation;
+import static com.winemall.order.payments.portone.PortOneAnswers.cancelled;
+import static com.winemall.order.payments.portone.PortOneAnswers.event;
+import static com.winemall.order.payments.portone.PortOneAnswers.events;
+import static com.winemall.order.payments.portone.PortOneAnswers.payment;
+import static com.winemall.order.payments.portone.PortOneAnswers.read;
+import static com.winemall.order.payments.portone.PortOneAnswers.refusedConfirmation;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.About;
+import com.winemall.order.orders.core.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.PaymentProvider.Charged;
+import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeOpened;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Irrelevant;
+import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.PaymentProvider.PaymentPage;
+import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.PaymentProvider.Rejected;
+import com.winemall.order.orders.core.PaymentProvider.Released;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.payments.TestGuard;
+import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.secret.Secret;
+import com.winemall.test.ScriptedServer;
+import com.winemall.test.TestClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.portone.sdk.server.payment.CancelPaymentBody;
+import io.portone.sdk.server.payment.ConfirmPaymentBody;
+import io.portone.sdk.server.payment.GetAllPaymentEventsByCursorBody;
+import io.portone.sdk.server.webhook.WebhookTransactionPaid;
+import io.portone.sdk.server.webhook.WebhookVerifier;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.web.client.RestClient;
+
+/// Requests and answers are read by the types of PortOne's own client.
+class PortOneProviderTest {
+
+    private static final OrderId ORDER = new OrderId(new UUID(0, 1));
+    private static final String ID = "00000000000000000000000000000001";
+    private static final Charge CHARGE = new Charge(ORDER, 55_000, 2, ID);
+    private static final PaymentToken TOKEN = new PaymentToken("approved");
+
+    private static final RefundRequest PART = new RefundRequest("r-1", 5_000, 55_000);
+
+    private static final String PAYMENT = "GET /payments/" + ID;
+    private static final String WITH_HYPHENS = "GET /payments/" + ORDER;
+    private static final String CONFIRM = "POST /payments/" + ID + "/confirm";
+    private static final String CANCEL = "POST /payments/" + ID + "/cancel";
+    private static final Duration PATIENT = Duration.ofSeconds(10);
+    private static final byte[] KEY = "a key of sixteen".getBytes(UTF_8);
+
+    @AutoClose private final ScriptedServer portOne = new ScriptedServer();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
+    private final PaymentProvider provider = provider("store-1", PATIENT);
+
+    @Test
+    void the_page_is_told_what_the_window_needs() {
+        var begun = provider.begin(CHARGE, URI.create("https://shop.example/orders/" + ORDER));
+
+        assertThat(begun)
+                .isEqualTo(
+                        new PaymentPage(
+                                URI.create("/pay/" + ORDER),
+                                Map.of(
+                                        "provider",
+                                        "PORTONE",
+                                        "storeId",
+                                        "store-1",
+                                        "channelKey",
+                                        "channel-1",
+                                        "paymentId",
+                                        ID,
+                                        "payMethod",
+                                        "CARD",
+                                        "currency",
+                                        "KRW")));
+    }
+
+    @Test
+    void a_payment_is_confirmed_with_our_amount_and_charged_at_once() {
+        portOne.answer(CONFIRM, 200, PortOneAnswers.confirmed());
+        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+
+        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new Charged(ID));
+
+        var request = portOne.requests().getFirst();
+        var body = read(ConfirmPaymentBody.Companion.serializer(), request.body());
+        assertThat(body.getStoreId()).isEqualTo("store-1");
+        assertThat(body.getPaymentToken()).isEqualTo("approved");
+        assertThat(body.getTotalAmount()).isEqualTo(55_000);
+        assertThat(body.isTest()).isFalse();
+        assertThat(body.getCurrency())
+                .isEqualTo(io.portone.sdk.server.common.Currency.Krw.INSTANCE);
+        assertThat(request.header("Authorization")).isEqualTo("PortOne secret");
+        assertThat(request.header("Idempotency-Key")).isEqualTo("\"" + ID + "-confirm-2\"");
+    }
+
+    @Test
+    void declined_cards_do_not_count_against_portone() {
+        portOne.answer(CONFIRM, 502, PortOneAnswers.declinedByBank());
+        portOne.answer(PAYMENT, 200, payment("FAILED", 55_000, 0, ""));
+
+        var answers = IntStream.range(0, 20).mapToObj(_ -> provider.authorize(CHARGE, TOKEN));
+
+        assertThat(answers).containsOnly(new Declined("한도초과"));
+    }
+
+    @Test
+    void a_gateway_that_fails_does() {
+        portOne.answer(CONFIRM, 502, "<html>");
+
+        var answers = IntStream.range(0, 11).mapToObj(_ -> provider.authorize(CHARGE, TOKEN));
+
+        assertThat(answers).endsWith(new NotDone("CallNotPermittedException"));
+    }
+
+    @Test
+    void what_an_earlier_confirmation_charged_counts() {
+        portOne.answer(CONFIRM, 409, refusedConfirmation("ALREADY_PAID"));
+        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+
+        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new Charged(ID));
+    }
+
+    @Test
+    void a_payment_of_another_amount_does_not_pay_the_order() {
+        portOne.answer(CONFIRM, 409, refusedConfirmation("ALREADY_PAID"));
+        portOne.answer(PAYMENT, 200, payment("PAID", 100, 0, ""));
+
+        assertThat(provider.authorize(CHARGE, TOKEN))
+                .isEqualTo(new Rejected("another amount was paid"));
+    }
+
+    @Test
+    void a_lost_answer_is_unknown_and_so_is_a_call_under_way() {
+        portOne.keepSilent(CONFIRM);
+        var impatient = provider("store-1", Duration.ofMillis(200));
+        assertThat(impatient.authorize(CHARGE, TOKEN)).isInstanceOf(Unknown.class);
+        assertThat(portOne.requests()).hasSize(1);
+
+        portOne.answer(CANCEL, 409, "{\"type\": \"IDEMPOTENCY_OUTSTANDING_REQUEST\"}");
+        assertThat(provider.refund(CHARGE, PART))
+                .isEqualTo(new Unknown("IDEMPOTENCY_OUTSTANDING_REQUEST"));
+    }
+
+    @Test
+    void a_wrong_key_alerts_the_operator_and_declines_no_card() {
+        portOne.answer(CONFIRM, 401, refusedConfirmation("UNAUTHORIZED"));
+
+        assertThat(provider.authorize(CHARGE, TOKEN)).isEqualTo(new NotDone("UNAUTHORIZED"));
+
+        assertThat(meters.get("winemall.payment.key.refused").counter().count()).isEqualTo(1);
+    }
+
+    @Test
+    void what_was_charged_has_to_be_refunded() {
+        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+        portOne.answer(PAYMENT, 200, payment("READY", 55_000, 0, ""));
+        portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
+        portOne.answer(WITH_HYPHENS, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
+
+        assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
+        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, LIVE, Charged",
+        "false, TEST, Rejected",
+        "true, TEST, Charged",
+        "true, LIVE, Rejected"
+    })
+    void only_a_payment_of_the_expected_channel_counts_whatever_the_confirmation_says(
+            boolean trial, String channel, String meaning) {
+        portOne.answer(CONFIRM, 200, PortOneAnswers.confirmed());
+        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, "").replace("LIVE", channel));
+
+        var answer =
+                provider("store-1", PATIENT, new PaymentMode("KRW", trial), null)
+                        .authorize(CHARGE, TOKEN);
+
+        assertThat(answer.getClass().getSimpleName()).isEqualTo(meaning);
+        assertThat(
+                        read(
+                                        ConfirmPaymentBody.Companion.serializer(),
+                                        portOne.requests().getFirst().body())
+                                .isTest())
+                .isEqualTo(trial);
+    }
+
+    @Test
+    void where_the_window_charges_by_itself_the_payment_is_only_looked_up() {
+        portOne.answer(PAYMENT, 200, payment("READY", 55_000, 0, ""));
+        portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
+
+        assertThat(provider.authorize(CHARGE, new PaymentToken(ID)))
+                .isEqualTo(new Declined("nothing was paid"));
+        assertThat(provider.authorize(CHARGE, new PaymentToken(ID))).isEqualTo(new Charged(ID));
+
+        assertThat(portOne.requests())
+                .extracting(ScriptedServer.Request::line)
+                .containsOnly(PAYMENT);
+    }
+
+    @Test
+    void the_window_is_told_the_kind_of_cash_receipt_that_is_set() {
+        var page =
+                (PaymentPage)
+                        provider("store-1", PATIENT, WON, PortOneSettings.CashReceipt.PERSONAL)
+                                .begin(CHARGE, URI.create("https://shop.example"));
+
+        assertThat(page.parameters()).containsEntry("cashReceiptType", "PERSONAL");
+    }
+
+    @Test
+    void a_payment_of_an_earlier_version_is_found_under_its_own_id() {
+        portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
+        portOne.answer(
+                WITH_HYPHENS, 200, payment("PAID", 55_000, 0, "").replace(ID, ORDER.toString()));
+
+        assertThat(((Intent) provider.find(CHARGE)).reference()).isEqualTo(ORDER.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUCCEEDED, Refunded", "REQUESTED, RefundPending", "FAILED, RefundFailed"})
+    void a_refund_is_found_again_by_its_name_in_each_of_its_statuses(
+            String status, String meaning) {
+        var made = cancellation(status, "refund r-1", 5_000);
+        portOne.answer(CANCEL, 200, cancelled(made));
+        portOne.answer(PAYMENT, 200, payment("PARTIAL_CANCELLED", 55_000, 5_000, made));
+
+        var answer = provider.refund(CHARGE, PART);
+
+        assertThat(answer.getClass().getSimpleName()).isEqualTo(meaning);
+        assertThat(((Intent) provider.find(CHARGE)).refunds())
+                .containsExactly(Map.entry("r-1", answer));
+        var body =
+                read(
+                        CancelPaymentBody.Companion.serializer(),
+                        portOne.requests().getFirst().body());
+        assertThat(body.getAmount()).isEqualTo(5_000);
+        assertThat(body.getCurrentCancellableAmount()).isEqualTo(55_000);
+        assertThat(body.getReason()).isEqualTo("refund r-1");
+    }
+
+    /// Statuses and types of `POST /payments/{paymentId}/cancel` in PortOne's OpenAPI description
+    /// of 2026-08-06. Its client 0.24.0 does not know all of them.
+    @ParameterizedTest
+    @CsvSource({
+        "409, MAX_CANCEL_COUNT_REACHED, RefundFailed",
+        "409, CANCEL_AMOUNT_EXCEEDS_CANCELLABLE_AMOUNT, RefundFailed",
+        "400, INVALID_REQUEST, RefundFailed",
+        "502, PG_PROVIDER, RefundRefused",
+        "409, CANCELLABLE_AMOUNT_CONSISTENCY_BROKEN, Unknown",
+        "409, PAYMENT_ALREADY_CANCELLED, Unknown",
+        "401, UNAUTHORIZED, Unknown"
+    })
+    void a_refusal_tells_whether_another_attempt_may_work(int status, String type, String meaning) {
+        portOne.answer(CANCEL, status, "{\"type\": \"%s\"}".formatted(type));
+
+        assertThat(provider.refund(CHARGE, PART).getClass().getSimpleName()).isEqualTo(meaning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UNRESOLVED", "RESOLVED"})
+    void a_dispute_has_no_deadline_and_no_winner(String theirs) throws Exception {
+        var webhook =
+                "{\"type\": \"Transaction.DisputeCreated\", \"data\": {\"paymentId\": \"%s\"}}"
+                        .formatted(ID);
+        assertThat(provider.read(signed(webhook), webhook.getBytes(UTF_8)))
+                .isEqualTo(new DisputeOpened(ORDER));
+        portOne.answer(PAYMENT, 200, PortOneAnswers.disputed(theirs));
+        var openedAt = Instant.parse("2026-12-21T09:00:00Z");
+
+        assertThat(((Intent) provider.find(CHARGE)).disputes())
+                .containsExactly(
+                        new Dispute(
+                                "dispute-1", DisputeStatus.OPEN, 55_000, "미배송", null, openedAt));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "READY, NONE, 0",
+        "FAILED, NONE, 0",
+        "PAID, CAPTURED, 0",
+        "PARTIAL_CANCELLED, CAPTURED, 5000",
+        "CANCELLED, RETURNED, 55000"
+    })
+    void a_payment_tells_where_its_money_is(String status, Money money, long refunded) {
+        portOne.answer(PAYMENT, 200, payment(status, 55_000, refunded, ""));
+
+        assertThat(provider.find(CHARGE))
+                .isInstanceOfSatisfying(
+                        Intent.class,
+                        intent -> {
+                            assertThat(intent.money()).isEqualTo(money);
+                            assertThat(intent.amount()).isEqualTo(55_000);
+                            assertThat(intent.refunded()).isEqualTo(refunded);
+                        });
+    }
+
+    @Test
+    void what_is_not_decided_yet_is_unknown() {
+        portOne.answer(PAYMENT, 200, payment("PAY_PENDING", 55_000, 0, ""));
+        portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
+        portOne.answer(WITH_HYPHENS, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
+
+        assertThat(provider.find(CHARGE)).isEqualTo(new Unknown("PAY_PENDING"));
+        assertThat(provider.find(CHARGE)).isEqualTo(new NotKnown());
+    }
+
+    @Test
+    void the_books_are_read_by_time_and_leave_out_what_is_no_order() {
+        var from = Instant.parse("2026-12-19T15:00:00Z");
+        portOne.answer(
+                "GET /payment-events-by-cursor",
+                200,
+                events(
+                        event("PAID", new UUID(0, 2).toString(), 30_000),
+                        event("PARTIAL_CANCELLED", ID, 55_000),
+                        event("PAID", "invoice-17", 9_000)));
+        portOne.answer(PAYMENT, 200, payment("PARTIAL_CANCELLED", 55_000, 5_000, ""));
+
+        var page = provider.ledger(from, from.plusSeconds(600), "cursor-0");
+
+        assertThat(page.next()).isNull();
+        assertThat(page.entries())
+                .containsExactly(
+                        new LedgerEntry(
+                                new OrderId(new UUID(0, 2)), Money.CAPTURED, 30_000, 0, WON),
+                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 5_000, WON));
+        var query = String.valueOf(portOne.requests().getFirst().query());
+        var body =
+                read(
+                        GetAllPaymentEventsByCursorBody.Companion.serializer(),
+                        query.replace("requestBody=", ""));
+        assertThat(body.getFrom()).isEqualTo(from);
+        assertThat(body.getCursor()).isEqualTo("cursor-0");
+    }
+
+    @Test
+    void webhooks_are_believed_if_portones_own_client_would() throws Exception {
+        // Its client reads the system's clock.
+        clock.advance(Duration.between(clock.instant(), Instant.now()));
+        var body =
+                """
+                {"type": "Transaction.Paid", "timestamp": "2026-12-20T08:00:00Z",
+                 "data": {"paymentId": "%s", "storeId": "store-1", "transactionId": "0193d1b4"}}\
+                """
+                        .formatted(ID);
+        var headers = signed(body);
+
+        var theirs =
+                new WebhookVerifier(KEY)
+                        .verify(
+                                body,
+                                headers.get("webhook-id"),
+                                headers.get("webhook-signature"),
+                                headers.get("webhook-timestamp"));
+
+        assertThat(theirs).isInstanceOf(WebhookTransactionPaid.class);
+        assertThat(provider.read(headers, body.getBytes(UTF_8)))
+                .isEqualTo(new About(ORDER, new PaymentToken(ID)));
+        assertThat(provider.read(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
+    }
+
+    @Test
+    void webhooks_about_something_else_are_ignored() throws Exception {
+        for (var body : List.of("{\"type\": \"BillingKey.Issued\", \"data\": {}}", "no json")) {
+            assertThat(provider.read(signed(body), body.getBytes(UTF_8)))
+                    .isEqualTo(new Irrelevant());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " "})
+    void without_its_settings_there_are_no_payments(String storeId) {
+        assertThatThrownBy(() -> provider(storeId, PATIENT))
+                .isInstanceOf(InvalidSetting.class)
+                .hasMessage("winemall.payments.portone.store-id is not set");
+    }
+
+    private Map<String, String> signed(String body) throws Exception {
+        var time = String.valueOf(clock.instant().getEpochSecond());
+        var mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(KEY, "HmacSHA256"));
+        var signature = mac.doFinal(("webhook-1." + time + "." + body).getBytes(UTF_8));
+        return Map.of(
+                "webhook-id",
+                "webhook-1",
+                "webhook-timestamp",
+                time,
+                "webhook-signature",
+                "v1," + Base64.getEncoder().encodeToString(signature));
+    }
+
+    private PaymentProvider provider(@Nullable String storeId, Duration timeLimit) {
+        return provider(storeId, timeLimit, WON, null);
+    }
+
+    private PaymentProvider provider(
+            @Nullable String storeId,
+            Duration timeLimit,
+            PaymentMode mode,
+            PortOneSettings.@Nullable CashReceipt cashReceipt) {
+        var settings =
+                new PortOneSettings(
+                        portOne.url(),
+                        timeLimit,
+                        new Secret("secret"),
+                        new Secret(Base64.getEncoder().encodeToString(KEY)),
+                        storeId,
+                        "channel-1",
+                        "CARD",
+                        cashReceipt);
+        return new PortOneProvider(
+                settings, mode, RestClient.builder(), TestGuard.of(meters), clock);
+    }
+}

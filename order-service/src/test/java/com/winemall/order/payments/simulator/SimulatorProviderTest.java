@@ -1,0 +1,319 @@
+package com.winemall.order.payments.simulator;
+
+import static com.winemall.order.payments.RememberingProvider.WON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.About;
+import com.winemall.order.orders.core.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.PaymentProvider.Captured;
+import com.winemall.order.orders.core.PaymentProvider.Charged;
+import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.PaymentProvider.LedgerPage;
+import com.winemall.order.orders.core.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.PaymentProvider.PaymentPage;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.PaymentProvider.Released;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.payments.TestGuard;
+import com.winemall.starter.secret.Secret;
+import com.winemall.test.ScriptedServer;
+import com.winemall.test.TestClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.web.client.RestClient;
+
+/// How the provider's responses are interpreted.
+class SimulatorProviderTest {
+
+    private static final OrderId ORDER = new OrderId(new UUID(0, 1));
+    private static final Charge CHARGE = new Charge(ORDER, 55_000, 2, null);
+    private static final RefundRequest PART = new RefundRequest("r-1", 5_000, 55_000);
+    private static final PaymentToken CARD = new PaymentToken("tok_ok");
+    private static final String WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
+
+    private static final String INTENT = "/payment-intents/" + ORDER;
+    private static final String AUTHORIZE = "POST " + INTENT + "/authorization";
+    private static final String CAPTURE = "POST " + INTENT + "/capture";
+    private static final String VOID = "POST " + INTENT + "/void";
+    private static final String REFUND = "POST " + INTENT + "/refund";
+    private static final String LOOK = "GET " + INTENT;
+    private static final String CHANGES = "GET /payment-changes";
+
+    @AutoClose private final ScriptedServer simulator = new ScriptedServer();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final PaymentProvider provider = provider(Duration.ofSeconds(30));
+
+    @Test
+    void each_call_succeeds_with_a_key_that_a_repetition_has_too() {
+        answerAllPosts(200, "{}");
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized(ORDER.toString()));
+        assertThat(provider.capture(CHARGE)).isEqualTo(new Captured());
+        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+        assertThat(provider.refund(CHARGE, PART)).isEqualTo(new Refunded());
+
+        var requests = simulator.requests();
+        assertThat(requests)
+                .extracting(it -> it.header("Idempotency-Key"))
+                .containsExactly(
+                        ORDER + "/authorization/2",
+                        ORDER + "/capture",
+                        ORDER + "/void",
+                        ORDER + "/refund/r-1");
+        assertThat(requests.getFirst().body())
+                .contains("\"amount\":55000", "\"attempt\":2", "\"token\":\"tok_ok\"");
+        assertThat(requests.getLast().body()).contains("\"amount\":5000");
+    }
+
+    @Test
+    void a_refund_may_be_pending_or_never_possible() {
+        simulator.answer(
+                REFUND,
+                200,
+                "{\"aftermath\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"PENDING\"}]}}");
+        simulator.answer(REFUND, 409, "{\"code\":\"TOO_MANY_CANCELLATIONS\"}");
+
+        assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundPending());
+        assertThat(provider.refund(CHARGE, PART))
+                .isEqualTo(new RefundFailed("TOO_MANY_CANCELLATIONS"));
+    }
+
+    @Test
+    void a_provider_that_charges_at_once_says_so() {
+        answerAllPosts(200, "{\"status\":\"CAPTURED\"}");
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Charged(ORDER.toString()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "402, CARD_DECLINED",
+        "402, TOKEN_UNKNOWN",
+        "409, INTENT_CLOSED",
+        "400, INVALID_REQUEST",
+        "422, AMOUNT_MISMATCH"
+    })
+    void a_card_is_declined_for_a_reason(int answered, String code) {
+        answerAllPosts(answered, "{\"code\":\"" + code + "\"}");
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Declined(code));
+    }
+
+    @Test
+    void impossible_operations_are_recognised() {
+        answerAllPosts(409, "{\"code\":\"NO\"}");
+
+        assertThat(provider.capture(CHARGE)).isEqualTo(new CaptureRefused("NO"));
+        assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
+        assertThat(provider.refund(CHARGE, PART)).isEqualTo(new RefundRefused("NO"));
+    }
+
+    @Test
+    void only_503_and_429_say_that_nothing_was_done() {
+        answerAllPosts(503, "{\"code\":\"SERVICE_UNAVAILABLE\"}");
+        simulator.answer(AUTHORIZE, 429, "");
+        simulator.answer(AUTHORIZE, 500, "<html>");
+        simulator.answer(AUTHORIZE, 408, "");
+
+        assertThat(Stream.generate(() -> provider.authorize(CHARGE, CARD)).limit(4))
+                .containsExactly(
+                        new NotDone("SERVICE_UNAVAILABLE"),
+                        new NotDone("HTTP 429"),
+                        new Unknown("HTTP 500"),
+                        new Unknown("HTTP 408"));
+        assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
+    }
+
+    @Test
+    void a_wrong_key_alerts_the_operator_and_no_card_is_declined_for_it() {
+        answerAllPosts(401, "{\"code\":\"UNAUTHORIZED\"}");
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new NotDone("UNAUTHORIZED"));
+        assertThat(provider.capture(CHARGE)).isEqualTo(new Unknown("UNAUTHORIZED"));
+
+        assertThat(meters.get("winemall.payment.key.refused").counter().count()).isEqualTo(2);
+    }
+
+    @Test
+    void an_unreachable_provider_has_done_nothing() {
+        simulator.close();
+
+        assertThat(provider.authorize(CHARGE, CARD)).isInstanceOf(NotDone.class);
+        assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
+        assertThat(provider.find(CHARGE)).isInstanceOf(Unknown.class);
+    }
+
+    /// Spring 7.0 reports an error in the body of an answer with another exception than one before
+    /// its headers.
+    @Test
+    void after_half_an_answer_the_result_is_unknown() {
+        simulator.breakOff(AUTHORIZE);
+
+        assertThat(provider.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
+    }
+
+    @Test
+    void after_a_timeout_the_result_is_unknown() {
+        simulator.keepSilent(AUTHORIZE);
+
+        assertThat(provider(Duration.ofMillis(300)).authorize(CHARGE, CARD))
+                .isInstanceOf(Unknown.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REQUIRES_PAYMENT, NONE",
+        "AUTHORIZED, AUTHORIZED",
+        "CAPTURED, CAPTURED",
+        "VOIDED, RETURNED",
+        "REFUNDED, RETURNED"
+    })
+    void the_state_of_an_intent_is_read(String answered, Money money) {
+        simulator.answer(
+                LOOK,
+                200,
+                """
+                {"id":"%s","status":"%s","attempt":2,"amount":55000,"refunded":10}
+                """
+                        .formatted(ORDER, answered));
+
+        assertThat(provider.find(CHARGE))
+                .isEqualTo(
+                        new Intent(
+                                money, 2, ORDER.toString(), 55_000, 10, WON, Map.of(), List.of()));
+    }
+
+    @Test
+    void an_unknown_intent_is_not_a_failure() {
+        simulator.answer(LOOK, 404, "{\"code\":\"NOT_FOUND\"}");
+        simulator.answer(LOOK, 200, "{\"status\":\"WHATEVER\"}");
+
+        assertThat(provider.find(CHARGE)).isEqualTo(new NotKnown());
+        assertThat(provider.find(CHARGE)).isInstanceOf(Unknown.class);
+    }
+
+    @Test
+    void the_circuit_breaker_opens_after_repeated_failures() {
+        answerAllPosts(500, "");
+
+        IntStream.range(0, 10).forEach(_ -> provider.capture(CHARGE));
+
+        var refused = provider.authorize(CHARGE, CARD);
+
+        assertThat(refused).isInstanceOf(NotDone.class);
+        assertThat(simulator.requests()).hasSize(10);
+    }
+
+    @Test
+    void a_declined_card_does_not_count_against_the_provider() {
+        answerAllPosts(402, "{\"code\":\"CARD_DECLINED\"}");
+
+        IntStream.range(0, 20).forEach(_ -> provider.authorize(CHARGE, CARD));
+
+        assertThat(simulator.requests()).hasSize(20);
+    }
+
+    @Test
+    void a_payment_begins_at_the_providers_page() {
+        simulator.answer("POST /payment-sessions", 200, "{\"url\":\"http://pay.test/pay/pay_1\"}");
+
+        var begun = provider.begin(CHARGE, URI.create("http://shop.test/orders/1"));
+
+        assertThat(begun)
+                .isEqualTo(new PaymentPage(URI.create("http://pay.test/pay/pay_1"), Map.of()));
+        assertThat(simulator.requests().getFirst().body())
+                .contains("\"amount\":55000", "\"returnTo\":\"http://shop.test/orders/1\"");
+    }
+
+    @Test
+    void the_ledger_is_read_by_time_and_cursor() {
+        simulator.answer(
+                CHANGES,
+                200,
+                """
+                {"content":[{"id":"%s","status":"CAPTURED","amount":100,"refunded":10}],"next":"a b"}
+                """
+                        .formatted(ORDER));
+        simulator.answer(CHANGES, 503, "");
+        var from = Instant.parse("2026-12-01T00:00:00Z");
+
+        var page = provider.ledger(from, from.plusSeconds(600), null);
+
+        assertThat(page)
+                .isEqualTo(
+                        new LedgerPage(
+                                List.of(new LedgerEntry(ORDER, Money.CAPTURED, 100, 10, WON)),
+                                "a b"));
+        assertThat(simulator.requests().getFirst().query())
+                .isEqualTo("from=2026-12-01T00:00:00Z&until=2026-12-01T00:10:00Z&cursor=");
+        assertThatThrownBy(() -> provider.ledger(from, from, "a b"))
+                .isInstanceOf(LedgerUnavailable.class);
+    }
+
+    @Test
+    void a_signed_webhook_says_which_payment_was_approved() {
+        var body =
+                "{\"data\":{\"orderId\":\"%s\",\"paymentKey\":\"pay_1\"}}"
+                        .formatted(ORDER)
+                        .getBytes(UTF_8);
+        var headers =
+                Map.of(
+                        "webhook-id",
+                        "pay_1",
+                        "webhook-timestamp",
+                        "1614265330",
+                        "webhook-signature",
+                        "v1,z79EVCP8fH/PnbtDKV438VQ6Trzz4Mlt70ZQj+Qpbm4=");
+
+        assertThat(provider.read(headers, body))
+                .isEqualTo(new About(ORDER, new PaymentToken("pay_1")));
+        assertThat(provider.read(headers, "{}".getBytes(UTF_8))).isEqualTo(new BadSignature());
+        assertThat(provider.read(Map.of(), body)).isEqualTo(new BadSignature());
+    }
+
+    private void answerAllPosts(int status, String body) {
+        List.of(AUTHORIZE, CAPTURE, VOID, REFUND)
+                .forEach(request -> simulator.answer(request, status, body));
+    }
+
+    private PaymentProvider provider(Duration timeLimit) {
+        var settings = new ProviderSettings(simulator.url(), timeLimit, new Secret(WEBHOOK_SECRET));
+        return new SimulatorProvider(
+                settings,
+                WON,
+                RestClient.builder(),
+                TestGuard.of(meters),
+                new MockEnvironment(),
+                new TestClock(Instant.ofEpochSecond(1_614_265_330)));
+    }
+}

@@ -1,0 +1,526 @@
+package com.winemall.order.payments.stripe;
+
+import static com.winemall.order.payments.RememberingProvider.WON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.stripe.net.Webhook;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.About;
+import com.winemall.order.orders.core.PaymentProvider.ActionRequired;
+import com.winemall.order.orders.core.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.PaymentProvider.Captured;
+import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.Intent;
+import com.winemall.order.orders.core.PaymentProvider.Irrelevant;
+import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.PaymentProvider.Money;
+import com.winemall.order.orders.core.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.PaymentProvider.Opened;
+import com.winemall.order.orders.core.PaymentProvider.PaymentPage;
+import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.PaymentProvider.Released;
+import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.payments.TestGuard;
+import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.ShopUrl;
+import com.winemall.starter.secret.Secret;
+import com.winemall.test.ScriptedServer;
+import com.winemall.test.TestClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The answers have the fields of Stripe's public OpenAPI description (`stripe/openapi`, its
+/// fixtures of 2026-07-29, API version 2026-07-29.dahlia) that its client and we read.
+class StripeProviderTest {
+
+    private static final OrderId ORDER = new OrderId(new UUID(0, 1));
+    private static final Charge CHARGE = new Charge(ORDER, 55_000, 2, "pi_1");
+    private static final Charge UNOPENED = CHARGE.withReference(null);
+    private static final PaymentToken CARD = new PaymentToken("pm_1");
+    private static final RefundRequest PART = new RefundRequest("r-1", 5_000, 55_000);
+
+    private static final String CREATE = "POST /v1/payment_intents";
+    private static final String LOOK = "GET /v1/payment_intents/pi_1";
+    private static final String CONFIRM = "POST /v1/payment_intents/pi_1/confirm";
+    private static final String CAPTURE = "POST /v1/payment_intents/pi_1/capture";
+    private static final String CANCEL = "POST /v1/payment_intents/pi_1/cancel";
+    private static final String REFUND = "POST /v1/refunds";
+    private static final Duration PATIENT = Duration.ofSeconds(10);
+    private static final String SECRET = "whsec_test";
+
+    @AutoClose private final ScriptedServer stripe = new ScriptedServer();
+    private final TestClock clock = new TestClock(Instant.parse("2026-12-20T08:05:00Z"));
+    private final PaymentProvider provider = provider("pk_live_1", PATIENT);
+
+    @BeforeEach
+    void create_the_payment() {
+        stripe.answer(CREATE, 200, intent("requires_payment_method", ""));
+    }
+
+    @Test
+    void our_amount_is_authorised_and_captured_later() {
+        stripe.answer(CONFIRM, 200, intent("requires_capture", ""));
+
+        assertThat(provider.open(UNOPENED)).isEqualTo(new Opened("pi_1"));
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized("pi_1"));
+
+        var created = stripe.requests().getFirst();
+        assertThat(created.header("Authorization")).isEqualTo("Bearer sk_live_1");
+        assertThat(created.header("Idempotency-Key")).isEqualTo(ORDER + "/payment/2");
+        assertThat(created.body().split("&"))
+                .containsExactlyInAnyOrder(
+                        "amount=55000",
+                        "currency=krw",
+                        "capture_method=manual",
+                        "allowed_payment_method_types[0]=card",
+                        "metadata[order_id]=" + ORDER);
+        assertThat(stripe.requests().getLast().body()).contains("payment_method=pm_1");
+    }
+
+    @Test
+    void the_bank_may_want_to_see_the_customer_first() {
+        stripe.answer(
+                CONFIRM,
+                200,
+                intent(
+                        "requires_action",
+                        """
+                        "next_action": {"type": "redirect_to_url", "redirect_to_url":
+                          {"url": "https://hooks.stripe.com/3d", "return_url": "https://shop"}},\
+                        """));
+        stripe.answer(LOOK, 200, intent("requires_capture", ""));
+
+        assertThat(provider.authorize(CHARGE, CARD))
+                .isEqualTo(new ActionRequired(URI.create("https://hooks.stripe.com/3d")));
+        assertThat(stripe.requests().getLast().body())
+                .contains("return_url=https%3A%2F%2Fshop.example%2Fpay%2F" + ORDER);
+
+        // The browser comes back with the payment's own id.
+        assertThat(provider.authorize(CHARGE, new PaymentToken("pi_1")))
+                .isEqualTo(new Authorized("pi_1"));
+        assertThat(stripe.requests().getLast().line()).isEqualTo(LOOK);
+    }
+
+    @Test
+    void declined_cards_do_not_count_against_stripe() {
+        stripe.answer(
+                CONFIRM,
+                402,
+                error(
+                        "card_declined",
+                        intent(
+                                "requires_payment_method",
+                                """
+                                "last_payment_error": {"type": "card_error",
+                                  "message": "Your card has insufficient funds."},\
+                                """)));
+
+        var answers = IntStream.range(0, 200).mapToObj(_ -> provider.authorize(CHARGE, CARD));
+
+        assertThat(answers).containsOnly(new Declined("Your card has insufficient funds."));
+    }
+
+    @Test
+    void a_second_window_does_not_pay_twice() {
+        stripe.answer(
+                CONFIRM,
+                400,
+                error("payment_intent_unexpected_state", intent("requires_capture", "")));
+
+        assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized("pi_1"));
+    }
+
+    @Test
+    void a_lost_answer_is_unknown() {
+        stripe.keepSilent(CONFIRM);
+        var impatient = provider("pk_live_1", Duration.ofMillis(300));
+        assertThat(impatient.authorize(CHARGE, CARD)).isInstanceOf(Unknown.class);
+
+        stripe.answer(CAPTURE, 500, "{\"error\": {\"type\": \"api_error\"}}");
+        assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
+    }
+
+    @Test
+    void a_wrong_key_is_not_the_customers_fault() {
+        stripe.answer(CONFIRM, 401, "{\"error\": {\"type\": \"invalid_request_error\"}}");
+
+        assertThat(provider.authorize(CHARGE, CARD))
+                .isEqualTo(new NotDone("AuthenticationException"));
+    }
+
+    @Test
+    void money_is_captured_or_its_authorisation_has_ended() {
+        stripe.answer(CAPTURE, 200, intent("succeeded", ""));
+        stripe.answer(
+                CAPTURE, 400, error("payment_intent_unexpected_state", intent("canceled", "")));
+
+        assertThat(provider.capture(CHARGE)).isEqualTo(new Captured());
+        assertThat(provider.capture(CHARGE)).isInstanceOf(CaptureRefused.class);
+    }
+
+    @Test
+    void a_payment_is_closed_unless_it_was_captured() {
+        stripe.answer(CANCEL, 200, intent("canceled", ""));
+        stripe.answer(
+                CANCEL, 400, error("payment_intent_unexpected_state", intent("succeeded", "")));
+
+        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+        assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
+    }
+
+    /// The examples of https://docs.stripe.com/currencies: 10 USD, 500 JPY, 5 ISK, 5 UGX, 10.45
+    /// HUF.
+    @ParameterizedTest
+    @CsvSource({
+        "USD, 1000, 1000",
+        "EUR, 84000, 84000",
+        "JPY, 500, 500",
+        "ISK, 5, 500",
+        "UGX, 5, 500",
+        "HUF, 1045, 1045"
+    })
+    void page_charge_and_ledger_count_the_shops_currency_as_stripe_does(
+            String currency, long ours, long theirs) {
+        var mode = new PaymentMode(currency, false);
+        var abroad = provider("pk_live_1", mode);
+        var charge = new Charge(ORDER, ours, 1, null);
+        var code = currency.toLowerCase(Locale.ROOT);
+        stripe.answer(
+                LOOK,
+                200,
+                intent("requires_capture", "").replace("55000", "" + theirs).replace("krw", code));
+
+        var page = (PaymentPage) abroad.begin(charge, URI.create("https://shop.example"));
+        abroad.open(charge);
+
+        assertThat(page.parameters())
+                .containsEntry("amount", "" + theirs)
+                .containsEntry("currency", code);
+        assertThat(stripe.requests().getFirst().body().split("&"))
+                .contains("amount=" + theirs, "currency=" + code);
+        assertThat(((Intent) abroad.find(charge.withReference("pi_1"))).entry(ORDER))
+                .isEqualTo(new LedgerEntry(ORDER, Money.AUTHORIZED, ours, 0, mode));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pk_live_1, KWD, false, winemall.shop.currency has a smaller unit than Stripe can charge",
+        "pk_live_1, MGA, false, winemall.shop.currency has a smaller unit than Stripe can charge",
+        "pk_test_1, EUR, false, winemall.payments.stripe.publishable-key is a test key",
+        "pk_test_1, EUR, true, winemall.payments.stripe.secret-key is a live key"
+    })
+    void keys_and_currency_have_to_suit_the_shop(
+            String key, String currency, boolean trial, String message) {
+        assertThatThrownBy(() -> provider(key, new PaymentMode(currency, trial)))
+                .hasMessage(message);
+    }
+
+    @Test
+    void another_attempt_uses_the_same_payment_intent() {
+        stripe.answer(LOOK, 200, intent("requires_action", ""));
+
+        assertThat(provider.open(CHARGE)).isEqualTo(new Opened("pi_1"));
+
+        assertThat(stripe.requests())
+                .extracting(ScriptedServer.Request::line)
+                .containsExactly(LOOK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"requires_action", "requires_capture"})
+    void an_authorisation_of_an_earlier_total_is_released_before_the_next_one(String status) {
+        stripe.answer(LOOK, 200, intent(status, ""));
+        stripe.answer(CANCEL, 500, "{\"error\": {\"type\": \"api_error\"}}");
+        stripe.answer(CANCEL, 200, intent("canceled", ""));
+        var dearer = new Charge(ORDER, 58_000, 3, "pi_1");
+
+        assertThat(provider.open(dearer)).isInstanceOf(NotDone.class);
+        assertThat(provider.open(dearer)).isInstanceOf(Opened.class);
+
+        assertThat(stripe.requests())
+                .extracting(ScriptedServer.Request::line)
+                .containsExactly(LOOK, CANCEL, LOOK, CANCEL, CREATE);
+        assertThat(stripe.requests().getLast().body()).contains("amount=58000");
+    }
+
+    @Test
+    void a_payment_that_was_never_opened_is_not_made_by_looking_for_it() {
+        assertThat(provider.find(UNOPENED)).isEqualTo(new NotKnown());
+        assertThat(provider.release(UNOPENED)).isEqualTo(new Released());
+
+        assertThat(stripe.requests()).isEmpty();
+    }
+
+    @Test
+    void live_keys_do_not_know_test_payments() {
+        stripe.answer(LOOK, 404, error("resource_missing", "null"));
+        stripe.answer(CANCEL, 404, error("resource_missing", "null"));
+
+        assertThat(provider.find(CHARGE)).isEqualTo(new NotKnown());
+        assertThat(provider.release(CHARGE)).isEqualTo(new Released());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "succeeded, Refunded",
+        "pending, RefundPending",
+        "requires_action, RefundPending",
+        "failed, RefundFailed",
+        "canceled, RefundFailed"
+    })
+    void a_refund_is_found_again_by_its_name_in_each_of_its_statuses(
+            String status, String meaning) {
+        stripe.answer(REFUND, 200, refund(status, "r-1"));
+        stripe.answer(LOOK, 200, intent("succeeded", charge(5_000, refund(status, "r-1"))));
+
+        var answer = provider.refund(CHARGE, PART);
+
+        assertThat(answer.getClass().getSimpleName()).isEqualTo(meaning);
+        assertThat(((Intent) provider.find(CHARGE)).refunds())
+                .containsExactly(Map.entry("r-1", answer));
+        var request = stripe.requests().getFirst();
+        assertThat(request.body().split("&"))
+                .containsExactlyInAnyOrder(
+                        "amount=5000",
+                        "metadata[part]=r-1",
+                        "metadata[order_id]=" + ORDER,
+                        "payment_intent=pi_1");
+        assertThat(request.header("Idempotency-Key")).isEqualTo(ORDER + "/refund/r-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "400, charge_not_refundable, RefundFailed",
+        "400, charge_disputed, RefundRefused",
+        "400, balance_insufficient, RefundRefused",
+        "429, rate_limit, Unknown",
+        "409, idempotency_key_in_use, Unknown"
+    })
+    void a_refusal_tells_whether_another_attempt_may_work(int status, String code, String meaning) {
+        stripe.answer(REFUND, status, error(code, "null"));
+
+        assertThat(provider.refund(CHARGE, PART).getClass().getSimpleName()).isEqualTo(meaning);
+    }
+
+    /// The statuses of API version 2026-12-16.endive.
+    @ParameterizedTest
+    @CsvSource({
+        "needs_response, OPEN",
+        "under_review, OPEN",
+        "warning_needs_response, OPEN",
+        "warning_under_review, OPEN",
+        "appeal_needs_response, OPEN",
+        "appeal_under_review, OPEN",
+        "warning_closed, CLOSED",
+        "won, CLOSED",
+        "lost, LOST",
+        "prevented, LOST"
+    })
+    void a_dispute_leads_to_its_order_and_has_a_deadline(String theirs, DisputeStatus ours)
+            throws Exception {
+        var dispute =
+"""
+{"id": "dp_1", "object": "dispute", "amount": 55000, "currency": "krw", "charge": "ch_1",
+ "payment_intent": "pi_1", "created": 1000, "evidence_details": {"due_by": 2000},
+ "is_charge_refundable": false, "metadata": {}, "reason": "fraudulent", "status": "%s"}\
+"""
+                        .formatted(theirs);
+        var created = event("charge.dispute.created", dispute);
+        stripe.answer(LOOK, 500, "{\"error\": {\"type\": \"api_error\"}}");
+        stripe.answer(
+                LOOK,
+                200,
+                intent(
+                        "succeeded",
+                        charge(0, "").replace("\"disputed\": false", "\"disputed\": true")));
+        stripe.answer(
+                "GET /v1/disputes",
+                200,
+                "{\"object\": \"list\", \"data\": [%s]}".formatted(dispute));
+
+        assertThat(provider.read(signed(created), created.getBytes(UTF_8)))
+                .isInstanceOf(Unknown.class);
+        assertThat(provider.read(signed(created), created.getBytes(UTF_8)))
+                .isEqualTo(new About(ORDER, null));
+        assertThat(((Intent) provider.find(CHARGE)).disputes())
+                .containsExactly(
+                        new Dispute(
+                                "dp_1",
+                                ours,
+                                55_000,
+                                "fraudulent",
+                                Instant.ofEpochSecond(2_000),
+                                Instant.ofEpochSecond(1_000)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "requires_payment_method, NONE, 0",
+        "requires_capture, AUTHORIZED, 0",
+        "succeeded, CAPTURED, 5000",
+        "succeeded, RETURNED, 55000",
+        "canceled, RETURNED, 0"
+    })
+    void a_payment_tells_where_its_money_is(String status, Money money, long refunded) {
+        stripe.answer(LOOK, 200, intent(status, charge(refunded, "")));
+
+        assertThat(provider.find(CHARGE))
+                .isEqualTo(
+                        new Intent(money, 0, "pi_1", 55_000, refunded, WON, Map.of(), List.of()));
+    }
+
+    @Test
+    void the_books_are_read_by_time_and_cursor() {
+        stripe.answer(
+                "GET /v1/events",
+                200,
+                """
+                {"object": "list", "url": "/v1/events", "has_more": true, "data": [%s, %s, %s]}\
+                """
+                        .formatted(
+                                event("charge.refunded", refundedCharge()),
+                                event("payment_intent.succeeded", intent("succeeded", "")),
+                                event("payment_intent.succeeded", "{\"metadata\": {}}")));
+        var from = Instant.ofEpochSecond(1_000);
+
+        var page = provider.ledger(from, from.plusSeconds(600), "evt_0");
+
+        assertThat(page.next()).isEqualTo("evt_1");
+        assertThat(page.entries())
+                .containsExactly(
+                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 5_000, WON),
+                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 0, WON));
+        assertThat(stripe.requests().getLast().query())
+                .contains("created[gte]=1000", "created[lte]=1600", "starting_after=evt_0");
+    }
+
+    @Test
+    void webhooks_are_verified_and_say_what_the_customer_approved_at_the_bank() throws Exception {
+        var approved =
+                event("payment_intent.amount_capturable_updated", intent("requires_capture", ""));
+        var refunded = event("charge.refunded", refundedCharge());
+
+        assertThat(provider.read(signed(approved), approved.getBytes(UTF_8)))
+                .isEqualTo(new About(ORDER, new PaymentToken("pi_1")));
+        assertThat(provider.read(signed(refunded), refunded.getBytes(UTF_8)))
+                .isEqualTo(new About(ORDER, null));
+        assertThat(provider.read(signed("{}"), "{}".getBytes(UTF_8))).isEqualTo(new Irrelevant());
+        assertThat(provider.read(signed("{}"), refunded.getBytes(UTF_8)))
+                .isEqualTo(new BadSignature());
+        assertThat(provider.read(Map.of(), refunded.getBytes(UTF_8))).isEqualTo(new BadSignature());
+    }
+
+    @Test
+    void without_its_settings_there_are_no_payments() {
+        assertThatThrownBy(() -> provider(null, PATIENT))
+                .isInstanceOf(InvalidSetting.class)
+                .hasMessage("winemall.payments.stripe.publishable-key is not set");
+    }
+
+    private Map<String, String> signed(String body) throws Exception {
+        var now = clock.instant().getEpochSecond();
+        return Map.of(
+                "stripe-signature", Webhook.Signature.generateSignatureHeader(body, SECRET, now));
+    }
+
+    private static String intent(String status, String more) {
+        return """
+        {"id": "pi_1", "object": "payment_intent", "amount": 55000, "currency": "krw",
+         "livemode": true,
+         "capture_method": "manual", %s "metadata": {"order_id": "%s"}, "status": "%s"}\
+        """
+                .formatted(more, ORDER, status);
+    }
+
+    private static String charge(long refunded, String refund) {
+        return """
+        "latest_charge": {"id": "ch_1", "object": "charge", "amount": 55000,
+          "disputed": false, "amount_captured": 55000, "amount_refunded": %d, "refunded": %s,
+          "refunds": {"object": "list", "has_more": false, "data": [%s]}},\
+        """
+                .formatted(refunded, refunded == 55_000, refund);
+    }
+
+    private static String refundedCharge() {
+        return """
+        {"id": "ch_1", "object": "charge", "amount": 55000, "amount_refunded": 5000,
+         "currency": "krw", "livemode": true,
+         "refunded": false, "payment_intent": "pi_1", "metadata": {"order_id": "%s"}}\
+        """
+                .formatted(ORDER);
+    }
+
+    private static String refund(String status, String part) {
+        return """
+        {"id": "re_1", "object": "refund", "amount": 5000, "payment_intent": "pi_1",
+         "metadata": {"part": "%s"}, "status": "%s"}\
+        """
+                .formatted(part, status);
+    }
+
+    private static String event(String type, String object) {
+        return """
+        {"id": "evt_1", "object": "event", "created": 1234567890, "type": "%s",
+         "api_version": "2025-01-27.acacia", "data": {"object": %s}}\
+        """
+                .formatted(type, object);
+    }
+
+    private static String error(String code, String intent) {
+        return """
+        {"error": {"type": "invalid_request_error", "code": "%s", "payment_intent": %s}}\
+        """
+                .formatted(code, intent);
+    }
+
+    private PaymentProvider provider(@Nullable String publishableKey, Duration timeLimit) {
+        return provider(publishableKey, timeLimit, WON);
+    }
+
+    private PaymentProvider provider(String publishableKey, PaymentMode mode) {
+        return provider(publishableKey, PATIENT, mode);
+    }
+
+    private PaymentProvider provider(
+            @Nullable String publishableKey, Duration timeLimit, PaymentMode mode) {
+        var settings =
+                new StripeSettings(
+                        stripe.url(),
+                        timeLimit,
+                        new Secret("sk_live_1"),
+                        new Secret(SECRET),
+                        publishableKey);
+        return new StripeProvider(
+                settings,
+                new ShopUrl("https://shop.example"),
+                mode,
+                TestGuard.of(new SimpleMeterRegistry()),
+                clock);
+    }
+}

@@ -1,0 +1,549 @@
+package com.winemall.order.sales;
+
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Shop.WINDOW;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.QueueEvent.AllocationEnding;
+import com.winemall.contracts.order.QueueEvent.AllocationOffered;
+import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
+import com.winemall.contracts.order.QueueEvent.WishNotGranted;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.shop.Members.Member;
+import com.winemall.test.TestTopic;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
+import tools.jackson.databind.JsonNode;
+
+/// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
+@OrderServiceTest
+class AllocationIT {
+
+    private static final long PRICE = 29_000;
+
+    private final KnownMembers members;
+    private final JdbcClient jdbc;
+    @AutoClose private final Shop shop;
+    @AutoClose private final Merchant merchant;
+    @AutoClose private final TestTopic<QueueEvent> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    private final Warehouse warehouse;
+    private final Client admin;
+    private final Member kim;
+    private final Member lee;
+    private final Member park;
+
+    /// The one that was planned last.
+    private EventId id;
+
+    AllocationIT(@LocalServerPort int port, KnownMembers members, JdbcClient jdbc) {
+        this.members = members;
+        this.jdbc = jdbc;
+        shop = new Shop(port);
+        admin = shop.admin;
+        merchant = new Merchant(admin, jdbc);
+        warehouse = merchant.warehouse;
+        warehouse.has(merchant.wine, 100);
+        kim = members.add("Kim", true);
+        lee = members.add("Lee", true);
+        park = members.add("Park", true);
+    }
+
+    @AfterEach
+    void the_audit_holds() {
+        assertThat(brokenRules()).isEmpty();
+    }
+
+    @Test
+    void a_customer_is_told_and_takes_a_part_and_later_the_rest() {
+        plan(5, "");
+        list(kim, 3, lee, 2);
+
+        var offer = notices.await(it -> it.customerId().equals(kim.id()));
+        var first = take(kim, 2, "first");
+        var repeated = take(kim, 2, "first");
+        var whileUnpaid = take(kim, 1, "second");
+        pay(first.orderId(), kim, 2);
+        var tooMany = take(kim, 2, "third");
+        var rest = take(kim, 1, "fourth");
+
+        assertThat(offer)
+                .isInstanceOfSatisfying(
+                        AllocationOffered.class,
+                        it ->
+                                assertThat(tuple(it.quantity(), it.price()))
+                                        .isEqualTo(tuple(3, PRICE)));
+        first.expect(201);
+        assertThat(repeated.expect(201).body()).isEqualTo(first.body());
+        assertThat(take(kim, 1, "first").code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
+        assertThat(whileUnpaid.code()).isEqualTo("ALREADY_ENTERED");
+        assertThat(tooMany.text("/errors/0/message")).isEqualTo("must be at most 1");
+        rest.expect(201);
+        assertThat(take(park, 1, "stranger").code()).isEqualTo("INELIGIBLE");
+        assertThat(placed(kim).eventId()).isEqualTo(id);
+        assertThat(own(kim).path("taken").asInt()).isEqualTo(3);
+        assertThat(own(kim).path("orders").findValuesAsString("paid"))
+                .containsExactly("true", "false");
+        assertThat(as(park).get("/api/allocations/me").body()).isEmpty();
+        assertThat(as(kim).get(event("/entries/me")).text("orderId"))
+                .isEqualTo(rest.text("orderId"));
+        assertThat(merchant.view(id).number("remaining")).isEqualTo(2);
+        assertThat(admin.get("/api/events?size=100").values("id")).doesNotContain(id.toString());
+    }
+
+    @Test
+    void a_stranger_is_refused_without_waiting_for_the_lock(
+            @Autowired TransactionOperations transaction) {
+        plan(3, "");
+        list(kim, 3);
+
+        transaction.executeWithoutResult(_ -> {
+            jdbc.sql("select id from allocation where id = ? for no key update")
+                    .param(id.value())
+                    .query()
+                    .singleRow();
+            assertThat(take(park, 1, "first").code()).isEqualTo("INELIGIBLE");
+            assertThat(wish(park, 1).code()).isEqualTo("INELIGIBLE");
+        });
+    }
+
+    @Test
+    void twenty_clicks_at_once_make_one_order() {
+        plan(3, "");
+        list(kim, 3);
+        var client = as(kim);
+
+        var answers = atOnce(20, _ -> client.post(event("/entries"), "{\"quantity\":3}").status());
+
+        assertThat(answers).containsOnly(201, 409).containsOnlyOnce(201);
+    }
+
+    @Test
+    void an_order_that_is_not_paid_does_not_cost_the_share() {
+        plan(2, "");
+        list(kim, 2);
+
+        lapse(take(kim, 2, "first").expect(201).orderId(), kim);
+
+        take(kim, 2, "second").expect(201);
+    }
+
+    @Test
+    void a_customer_who_was_taken_off_the_list_cannot_take_again() {
+        plan(5, "");
+        list(kim, 3);
+        var order = take(kim, 2, "first").expect(201).orderId();
+
+        list(lee, 1);
+        lapse(order, kim);
+
+        assertThat(take(kim, 2, "second").code()).isEqualTo("INELIGIBLE");
+        assertThat(shares("quantity")).containsExactly("1", "0");
+        assertThat(merchant.view(id).text("remaining")).isEqualTo("5");
+    }
+
+    @Test
+    void a_list_with_a_wrong_row_or_too_many_bottles_changes_nothing() {
+        plan(5, "");
+        list(kim, 3);
+        take(kim, 2, "first");
+        var unconfirmed = members.add("Choi", false);
+        var file =
+                "Name;Email;Bottles\nKim;%s;2\nX;nobody@example.com;1\nChoi;%s;1\nKim;%s;1\nLee;%s;many\n"
+                        .formatted(
+                                kim.email(),
+                                unconfirmed.email(),
+                                kim.email().toUpperCase(Locale.ROOT),
+                                lee.email());
+
+        var wrong = csv("PUT", "", file);
+        var preview = csv("POST", "/preview", file);
+        var tooMany = list(kim, 3, lee, 3);
+        var lessThanTaken = list(lee, 1, kim, 1);
+
+        wrong.expect(400);
+        assertThat(wrong.values("row")).containsExactly("3", "4", "5", "6");
+        assertThat(preview.values("fault"))
+                .containsExactly("NO_MEMBER", "NOT_CONFIRMED", "REPEATED", "NO_QUANTITY");
+        assertThat(tooMany.code()).isEqualTo("OVER_ALLOCATED");
+        assertThat(lessThanTaken.number("/errors/0/row")).isEqualTo(2);
+        admin.put(event("/allocations"), "[null,{}]").expect(400);
+        as(kim).put(event("/allocations"), "[]").expect(403);
+        assertThat(shares("quantity")).containsExactly("3");
+    }
+
+    @Test
+    void only_customers_whose_row_changes_are_told_again() {
+        plan(6, "");
+        csv("PUT", "", "%s\t1\n%s\t2\n%s\t3".formatted(kim.email(), lee.email(), park.email()));
+
+        list(kim, 1, lee, 4);
+
+        assertThat(notices.await(5, it -> it.eventId().equals(id)))
+                .extracting(
+                        QueueEvent::customerId,
+                        it ->
+                                it instanceof AllocationOffered offer
+                                        ? offer.quantity()
+                                        : it.getClass())
+                .containsExactlyInAnyOrder(
+                        tuple(kim.id(), 1),
+                        tuple(lee.id(), 2),
+                        tuple(park.id(), 3),
+                        tuple(lee.id(), 4),
+                        tuple(park.id(), AllocationWithdrawn.class));
+        assertThat(log())
+                .containsExactly(
+                        "ALLOTTED", "OPENED", "LISTED", "LISTED", "LISTED", "UNLISTED", "LISTED");
+    }
+
+    @Test
+    void no_offer_is_sent_before_the_start_or_without_the_bottles() {
+        var start = Instant.now().plus(Duration.ofHours(1));
+        var planned = plan(101, start, start.plusSeconds(60), "");
+        list(kim, 3);
+
+        var withoutBottles = merchant.command(id, "open");
+        await().until(() -> merchant.change(id, "{\"quantity\":100}").status() == 200);
+
+        assertThat(planned.text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(withoutBottles.code()).isEqualTo("NOT_ENOUGH_STOCK");
+        awaitStatus("OPEN");
+        assertThat(log()).containsExactly("LISTED", "ALLOTTED", "OPENED");
+
+        plan(3, start, start.plusSeconds(60), "");
+        list(lee, 3);
+        assertThat(take(lee, 1, "early").code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(as(lee).get("/api/allocations/me").body()).isEmpty();
+        assertThat(merchant.command(id, "open").text("status")).isEqualTo("OPEN");
+        notices.await(it -> it.customerId().equals(lee.id()));
+    }
+
+    @Test
+    void an_open_allocation_gets_more_bottles_and_more_time_but_not_less() {
+        plan(5, "");
+
+        assertThat(merchant.change(id, "{\"quantity\":101}").code()).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(merchant.change(id, "{\"quantity\":8}").text("quantity")).isEqualTo("8");
+        assertThat(merchant.change(id, "{\"quantity\":7}").code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.change(id, "{\"price\":1}").code()).isEqualTo("WRONG_STATUS");
+        merchant.change(id, "{\"waitingLine\":true}").expect(400);
+        merchant.endAt(id, Instant.now().plusSeconds(60)).expect(409);
+        merchant.endAt(id, Instant.now().plus(Duration.ofDays(9))).expect(200);
+        list(kim, 8).expect(200);
+    }
+
+    @Test
+    void the_undecided_are_reminded_and_the_end_comes_by_itself() {
+        plan(3, "");
+        list(kim, 1, lee, 1, park, 1);
+        var order = take(kim, 1, "first").expect(201).orderId();
+        as(lee).delete(event("/entries/me")).expect(204);
+
+        timePasses("6 days");
+        notices.await(AllocationEnding.class::isInstance);
+        timePasses("1 day");
+        awaitStatus("GRANTING");
+        var late = take(park, 1, "late");
+        assertThat(warehouse.isReturned(id)).as("while an order is not paid").isFalse();
+        lapse(order, kim);
+
+        assertThat(late.code()).isEqualTo("EVENT_CLOSED");
+        assertThat(notices.messages())
+                .filteredOn(AllocationEnding.class::isInstance)
+                .extracting(QueueEvent::customerId)
+                .containsExactly(park.id());
+        awaitStatus("CLOSED");
+        assertThat(warehouse.isReturned(id)).isTrue();
+    }
+
+    @Test
+    void what_is_not_taken_goes_to_the_wishes_in_the_order_of_the_list() {
+        var last = members.add("Choi", true);
+        plan(1, ",\"paymentWindow\":\"PT48H\"");
+        list(kim, 1, lee, 0, park, 0, last, 0);
+        Stream.of(last, park, lee).forEach(it -> assertThat(wish(it, 2).status()).isEqualTo(200));
+
+        merchant.command(id, "close");
+        var first = placed(lee);
+        var withdrawn = as(lee).delete(event("/wishes/me"));
+        lapse(first.orderId(), lee);
+        pay(placed(park).orderId(), park, 1);
+
+        assertThat(first.paymentWindow()).isEqualTo(Duration.ofDays(2));
+        assertThat(withdrawn.code()).isEqualTo("WISH_GRANTED");
+        assertThat(as(park).get(event("/wishes/me")).text("granted")).isEqualTo("1");
+        awaitStatus("CLOSED");
+        assertThat(notices.await(WishNotGranted.class::isInstance).customerId())
+                .isEqualTo(last.id());
+        assertThat(shares("granted")).containsExactly("0", "0", "1", "0");
+    }
+
+    @Test
+    void staff_give_the_rest_by_hand_and_then_put_it_on_sale() {
+        plan(4, ",\"leftover\":{\"to\":\"STAFF\"}");
+        list(kim, 3);
+        assertThat(give(lee, 2).code()).as("the share is not free yet").isEqualTo("OVER_ALLOCATED");
+        merchant.command(id, "close");
+        awaitStatus("KEPT");
+
+        pay(give(lee, 2).expect(201).orderId(), lee, 2);
+        awaitStatus("KEPT");
+        var file = admin.with("Accept", "text/csv").get(event("/allocations")).content();
+        assertThat(warehouse.isReturned(id)).isFalse();
+        admin.put("/api/allocations/" + id + "/leftover", "{\"to\":\"SALE\"}");
+
+        assertThat(file).contains("\"%s\",\"Lee\",0,0,\"false\",0,0,2,2".formatted(lee.email()));
+        awaitStatus("CLOSED");
+        assertThat(give(lee, 1).code()).isEqualTo("WRONG_STATUS");
+    }
+
+    @Test
+    void the_rest_goes_to_the_release_that_the_merchant_chose() {
+        var start = Instant.now().plus(Duration.ofDays(9));
+        var release =
+                merchant.created(
+                        EventPlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
+        var unknown = plan(4, restFor(UUID.randomUUID()));
+        plan(4, restFor(release));
+        warehouse.passesOn(4, 14);
+
+        merchant.command(id, "close");
+
+        assertThat(unknown.invalidField()).isEqualTo("leftover.releaseId");
+        awaitStatus("CLOSED");
+        assertThat(warehouse.heirOf(id)).isEqualTo(release);
+        assertThat(merchant.view(release).text("quantity")).isEqualTo("14");
+    }
+
+    @Test
+    void a_list_is_suggested_from_what_customers_have_paid() {
+        plan(4, "");
+        list(kim, 1, lee, 3);
+        pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
+        pay(take(lee, 3, "first").expect(201).orderId(), lee, 3);
+        plan(100, "");
+
+        var suggested = admin.get(event("/allocations/suggestion?perCustomer=999"));
+
+        var emails = List.of(kim.email(), lee.email());
+        assertThat(suggested.text("rule")).startsWith("100 units in proportion");
+        assertThat(suggested.at("rows"))
+                .filteredOn(row -> emails.contains(row.path("email").asString()))
+                .extracting(row -> row.path("name").asString(), row -> row.path("spent").asLong())
+                .containsExactly(tuple("Lee", 3 * PRICE), tuple("Kim", PRICE));
+        admin.get(event("/allocations/suggestion?months=0")).expect(400);
+    }
+
+    @Test
+    void the_audit_finds_a_list_that_was_changed_behind_the_rules() {
+        plan(2, "");
+        list(kim, 2);
+        take(kim, 2, "first");
+        var change = "update allocation_share set quantity = ? where customer_id = ?";
+
+        jdbc.sql(change).params(3, kim.id().value()).update();
+        var promisedTooMuch = brokenRules();
+        jdbc.sql(change).params(1, kim.id().value()).update();
+        var tookTooMuch = brokenRules();
+        jdbc.sql(change).params(2, kim.id().value()).update();
+
+        assertThat(promisedTooMuch).singleElement().asString().contains("promised or sold more");
+        assertThat(tookTooMuch).singleElement().asString().contains("than the share");
+    }
+
+    @Test
+    void an_allocation_without_orders_is_deleted_and_its_offers_are_withdrawn() {
+        plan(5, "");
+        list(kim, 3);
+
+        merchant.delete(id).expect(204);
+
+        notices.await(it -> it instanceof AllocationWithdrawn && it.customerId().equals(kim.id()));
+        await().until(() -> warehouse.isReturned(id));
+        assertThat(as(kim).get("/api/allocations/me").body()).isEmpty();
+        assertThat(take(kim, 1, "late").code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(admin.get("/api/allocations").values("id")).doesNotContain(id.toString());
+        assertThat(merchant.delete(id).code()).isEqualTo("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void a_customer_who_takes_a_share_in_the_same_moment_keeps_the_allocation_or_gets_no_order() {
+        for (int round = 0; round < 6; round++) {
+            var customer = members.add("Choi", true);
+            plan(5, "");
+            list(customer, 3);
+            var later = CompletableFuture.delayedExecutor(5L * round, TimeUnit.MILLISECONDS);
+            var deletion = CompletableFuture.supplyAsync(() -> merchant.delete(id), later);
+
+            var taken = take(customer, 1, "race");
+
+            if (deletion.join().status() == 204) {
+                assertThat(taken.status()).isIn(403, 404);
+                assertThat(as(customer).get("/api/orders").at("/content")).isEmpty();
+            } else {
+                assertThat(deletion.join().code()).isEqualTo("EVENT_HAS_CUSTOMERS");
+                taken.expect(201);
+                assertThat(status()).isEqualTo("OPEN");
+            }
+        }
+    }
+
+    @Test
+    void a_release_that_is_to_get_the_rest_is_deleted_only_after_the_allocation() {
+        var release = merchant.created(EventPlanJson.plan());
+        plan(5, restFor(release));
+
+        assertThat(merchant.delete(release).code()).isEqualTo("EVENT_IS_HEIR");
+        merchant.delete(id).expect(204);
+        merchant.delete(release).expect(204);
+    }
+
+    private List<String> brokenRules() {
+        return shop.brokenChecks().stream()
+                .filter(check -> check.contains("allocation") || check.contains("admission"))
+                .toList();
+    }
+
+    private Answer plan(int quantity, String more) {
+        return plan(quantity, Instant.now(), Instant.now().plus(Duration.ofDays(7)), more);
+    }
+
+    private Answer plan(int quantity, Instant start, Instant end, String more) {
+        var body =
+                """
+                {"kind":"ALLOCATION","name":"Spring","productId":"%s","quantity":%d,"price":%d,
+                 "startsAt":"%s","endsAt":"%s"%s}
+                """
+                        .formatted(merchant.wine, quantity, PRICE, start, end, more);
+        var answer = admin.post("/api/events", body);
+        if (answer.status() == 201) {
+            id = new EventId(UUID.fromString(answer.text("id")));
+            await().until(() -> !status().equals("ALLOTTING"));
+            return merchant.view(id);
+        }
+        return answer;
+    }
+
+    private static String restFor(Object release) {
+        return ",\"leftover\":{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release);
+    }
+
+    /// @param rows a member and a quantity, in turn
+    private Answer list(Object... rows) {
+        var body =
+                IntStream.range(0, rows.length / 2)
+                        .mapToObj(i -> share((Member) rows[2 * i], rows[2 * i + 1]))
+                        .collect(Collectors.joining(",", "[", "]"));
+        return admin.put(event("/allocations"), body);
+    }
+
+    private static String share(Member member, Object quantity) {
+        return "{\"email\":\"%s\",\"quantity\":%s}".formatted(member.email(), quantity);
+    }
+
+    private Answer csv(String method, String path, String file) {
+        return admin.with("Content-Type", "text/csv")
+                .send(method, event("/allocations" + path), file.getBytes(UTF_8));
+    }
+
+    private Answer take(Member member, int quantity, String key) {
+        return as(member).withKey(key).post(event("/entries"), "{\"quantity\":" + quantity + "}");
+    }
+
+    private Answer wish(Member member, int quantity) {
+        return as(member).put(event("/wishes/me"), "{\"quantity\":" + quantity + "}");
+    }
+
+    private Answer give(Member member, int quantity) {
+        return admin.post(event("/allocations/grants"), share(member, quantity));
+    }
+
+    private JsonNode own(Member member) {
+        return as(member).get("/api/allocations/me").body().path(0);
+    }
+
+    private List<String> shares(String field) {
+        return admin.get(event("/allocations"))
+                .body()
+                .valueStream()
+                .map(row -> row.path(field).asString())
+                .toList();
+    }
+
+    private List<String> log() {
+        return admin.get(event("/allocations/log")).values("action").reversed();
+    }
+
+    private String status() {
+        return admin.get("/api/allocations/" + id).text("status");
+    }
+
+    private void awaitStatus(String wanted) {
+        await().untilAsserted(() -> assertThat(status()).isEqualTo(wanted));
+    }
+
+    private OrderPlaced placed(Member member) {
+        return shop.saga.await(OrderPlaced.class, it -> it.customerId().equals(member.id()));
+    }
+
+    private void pay(OrderId order, Member member, int quantity) {
+        shop.saga.accept(order, new PricedLine(merchant.wine, "Almaviva", PRICE, quantity), WINDOW);
+        as(member).awaitStatus(order, "NOTPAYED");
+        shop.pay(order, as(member));
+    }
+
+    private void lapse(OrderId order, Member member) {
+        shop.saga.cancel(order, CancelReason.PAYMENT_TIMEOUT);
+        as(member).awaitStatus(order, "TIMEOUT");
+    }
+
+    /// Moves all times of the allocation back.
+    private void timePasses(String interval) {
+        jdbc.sql(
+                        """
+                        update allocation
+                        set starts_at = starts_at - :by::interval, opened_at = opened_at - :by::interval,
+                            ends_at = ends_at - :by::interval, due_at = due_at - :by::interval
+                        where id = :id
+                        """)
+                .param("by", interval)
+                .param("id", id.value())
+                .update();
+    }
+
+    private Client as(Member member) {
+        return shop.as(member.id());
+    }
+
+    private String event(String path) {
+        return "/api/events/" + id + path;
+    }
+}

@@ -1,0 +1,204 @@
+package com.winemall.order.sales;
+
+import static com.winemall.order.sales.EventPlanJson.plan;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.shop.Members.Member;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+
+/// What staff read and do when a customer calls.
+@OrderServiceTest
+class CallersIT {
+
+    private final KnownMembers members;
+    private final JdbcClient jdbc;
+    @AutoClose private final Shop shop;
+    @AutoClose private final Merchant merchant;
+    private final Client support;
+    private final Member kim;
+    private final Member lee;
+
+    CallersIT(@LocalServerPort int port, KnownMembers members, JdbcClient jdbc) {
+        this.members = members;
+        this.jdbc = jdbc;
+        shop = new Shop(port);
+        merchant = new Merchant(shop.admin, jdbc);
+        support = shop.newStaff("SUPPORT");
+        kim = members.add("Kim", true);
+        lee = members.add("Lee", true);
+    }
+
+    @Test
+    void an_order_by_staff_is_the_customers_and_has_a_day_to_be_paid() {
+        var key = UUID.randomUUID().toString();
+
+        var placed = orderFor(kim, lines(2, ""), key);
+        var repeated = orderFor(kim, lines(2, ""), key);
+
+        assertThat(repeated.body()).isEqualTo(placed.body());
+        var event = shop.saga.await(placed.orderId(), OrderPlaced.class);
+        assertThat(event.customerId()).isEqualTo(kim.id());
+        assertThat(event.paymentWindow()).isEqualTo(Duration.ofHours(24));
+        var own = shop.as(kim.id()).get("/api/orders").at("/content");
+        assertThat(own).hasSize(1);
+        assertThat(own.get(0).path("placedBy").asString()).isEqualTo("Tester");
+        assertThat(own.get(0).has("termsVersion")).isFalse();
+        assertThat(
+                        jdbc.sql("select placed_by from customer_order where customer_id = ?")
+                                .param(kim.id().value())
+                                .query(UUID.class)
+                                .list())
+                .containsExactly(support.id().value());
+        assertThat(support.get(of(kim, "/orders")).values("id")).containsExactly(placed.text("id"));
+        assertThat(orderFor(lee, lines(2, ""), key).code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
+    }
+
+    @Test
+    void staff_cannot_order_what_the_customer_could_not_nor_accept_the_terms() {
+        var stranger = new Member(new CustomerId(UUID.randomUUID()), "", "", true, true);
+
+        assertThat(orderFor(stranger, lines(1, ""), "1").code()).isEqualTo("CUSTOMER_NOT_FOUND");
+        assertThat(orderFor(members.add("Park", false), lines(1, ""), "2").code())
+                .isEqualTo("EMAIL_NOT_CONFIRMED");
+        assertThat(orderFor(kim, lines(13, ",\"whenOutOfStock\":\"RESERVE\""), "3").code())
+                .isEqualTo("RESERVATION_LIMIT_REACHED");
+        assertThat(orderFor(kim, lines(1, ",\"termsVersion\":\"1\""), "4").values("field"))
+                .containsExactly("termsVersion");
+        assertThat(shop.as(lee.id()).post(of(kim, "/orders"), lines(1, "")).code())
+                .isEqualTo("FORBIDDEN");
+        assertThat(support.get(of(kim, "/orders")).at("/content")).isEmpty();
+    }
+
+    @Test
+    void a_customer_is_found_by_the_phone_or_the_recipient_of_a_delivery_until_leaving() {
+        var delivery =
+                """
+                ,"fulfilment":{"type":"DELIVERY","address":{"recipient":"Choi Ha-eun",
+                 "phone":"010-7391-4826","postalCode":"04524","line1":"1 Sejong-daero"}}
+                """;
+        shop.as(kim.id()).post("/api/orders", lines(1, delivery));
+        shop.as(kim.id()).post("/api/orders", lines(2, delivery));
+
+        assertThat(List.of("01073914826", "+82 10 7391 4826", "4826", "choi ha-EUN"))
+                .allSatisfy(words -> assertThat(found(words)).containsExactly(kim.email()));
+        assertThat(found("010-7391-4827")).isEmpty();
+
+        jdbc.sql("insert into former_customer values (?, now())").param(kim.id().value()).update();
+        assertThat(found("4826")).isEmpty();
+    }
+
+    @Test
+    void a_release_tells_who_got_the_bottle_who_came_too_late_and_who_did_not_come() {
+        var release = merchant.opened(plan().quantity(1));
+        var order = enter(release, kim).text("orderId");
+        shop.as(kim.id()).put("/api/events/" + release + "/wishes/me", "{\"quantity\":2}");
+        enter(release, lee);
+        merchant.command(release, "close");
+
+        var late =
+                await().until(() -> part(lee, release).path("attempts"), it -> !it.isEmpty())
+                        .get(0);
+        assertThat(late.path("result").asString()).isEqualTo("SOLD_OUT");
+        assertThat(Instant.parse(late.path("lastSoldAt").asString()))
+                .isBefore(Instant.parse(late.path("at").asString()));
+        var first = part(kim, release);
+        assertThat(first.path("orders").findValuesAsString("id")).containsExactly(order);
+        assertThat(first.path("attempts")).isEmpty();
+        assertThat(first.path("wished").asInt()).isEqualTo(2);
+        var absent = part(members.add("Park", true), release);
+        assertThat(absent.path("attempts")).isEmpty();
+        assertThat(absent.path("orders")).isEmpty();
+    }
+
+    @Test
+    void a_queue_tells_the_place_and_who_left_it_from_who_was_not_served() {
+        var release = merchant.opened(plan().quantity(1).waitingLine());
+        var park = members.add("Park", true);
+        var choi = members.add("Choi", true);
+        List.of(kim, lee, park, choi).forEach(customer -> enter(release, customer));
+        assertThat(attempt(choi, release)).isEqualTo("WAITING 3");
+
+        shop.as(lee.id()).delete("/api/events/" + release + "/entries/me");
+        merchant.command(release, "close");
+
+        await().until(() -> attempt(choi, release), "NOT_SERVED 2"::equals);
+        assertThat(attempt(park, release)).isEqualTo("NOT_SERVED 1");
+        assertThat(attempt(lee, release)).isEqualTo("LEFT 0");
+    }
+
+    @Test
+    void an_allocation_tells_the_share_and_that_it_was_declined() {
+        var allocation = merchant.opened(plan().allocation());
+        var path = "/api/events/" + allocation;
+
+        shop.admin.put(
+                path + "/allocations",
+                "[{\"email\":\"%s\",\"quantity\":1}]".formatted(kim.email()));
+        await().until(() -> !shop.as(kim.id()).get("/api/allocations/me").body().isEmpty());
+
+        shop.as(kim.id()).delete(path + "/entries/me");
+
+        assertThat(part(kim, allocation).path("share"))
+                .hasToString("{\"quantity\":1,\"declined\":true,\"removed\":false}");
+        assertThat(support.get(of(lee, "/events")).values("eventId"))
+                .doesNotContain(allocation.toString());
+    }
+
+    private Answer enter(EventId release, Member customer) {
+        return shop.as(customer.id()).post("/api/events/" + release + "/entries", "{}");
+    }
+
+    private JsonNode part(Member customer, EventId event) {
+        return support.get(of(customer, "/events"))
+                .body()
+                .valueStream()
+                .filter(it -> it.path("eventId").asString().equals(event.toString()))
+                .findAny()
+                .orElseThrow();
+    }
+
+    private String attempt(Member customer, EventId release) {
+        var attempts = part(customer, release).path("attempts");
+        assertThat(attempts).hasSize(1);
+        return attempts.get(0).path("result").asString()
+                + " "
+                + attempts.get(0).path("position").asInt(0);
+    }
+
+    private List<String> found(String words) {
+        return support.get("/api/customers?q=" + URLEncoder.encode(words, UTF_8))
+                .expect(200)
+                .values("email");
+    }
+
+    private String lines(int bottles, String more) {
+        return "{\"lines\":[{\"productId\":\"%s\",\"quantity\":%d}]%s}"
+                .formatted(merchant.wine, bottles, more);
+    }
+
+    private Answer orderFor(Member customer, String body, String key) {
+        return support.withKey(key).post(of(customer, "/orders"), body);
+    }
+
+    private static String of(Member customer, String path) {
+        return "/api/customers/" + customer.id() + path;
+    }
+}

@@ -1,0 +1,85 @@
+package com.winemall.order.sales;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.EventId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
+
+/// Runs the program with which customers check the admission log of an event.
+final class LogVerifier {
+
+    private static final Path PROGRAM = Path.of("..", "docs", "VerifyAdmissions.java");
+    private static final long TIMEOUT_SECONDS = 60;
+
+    private final Path directory;
+    private final String event;
+    private final Path keys;
+
+    /// Compiles the program once: started from its source, each run would take seconds.
+    ///
+    /// @param keys as the service publishes them
+    LogVerifier(Path directory, EventId event, String keys) throws IOException {
+        this.directory = directory;
+        this.event = event.toString();
+        this.keys = Files.writeString(directory.resolve("keys.json"), keys);
+        var javac = ToolProvider.findFirst("javac").orElseThrow();
+        int status =
+                javac.run(
+                        System.out,
+                        System.err,
+                        "-proc:none",
+                        "-d",
+                        directory.toString(),
+                        PROGRAM.toString());
+        assertThat(status).as("exit status of javac").isZero();
+    }
+
+    /// A forged log with valid hashes.
+    String linked(List<String> lines) throws NoSuchAlgorithmException {
+        var log = new StringBuilder();
+        var previous = event;
+        for (var line : lines) {
+            previous = line.replaceFirst("(?<=\"previous\":\")[^\"]*", sha256(previous));
+            log.append(previous).append('\n');
+        }
+        return log.toString();
+    }
+
+    private static String sha256(String text) throws NoSuchAlgorithmException {
+        return HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+    }
+
+    /// @return the output, errors included
+    String verify(String log, String receipt, String... lotteryHash)
+            throws IOException, InterruptedException {
+        var admissions = Files.writeString(directory.resolve("admissions.ndjson"), log);
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "--class-path=" + directory,
+                                "VerifyAdmissions",
+                                event,
+                                admissions.toString(),
+                                receipt,
+                                keys.toString()));
+        command.addAll(List.of(lotteryHash));
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("has ended").isTrue();
+        return output;
+    }
+}

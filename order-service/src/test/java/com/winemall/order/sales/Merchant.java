@@ -1,0 +1,102 @@
+package com.winemall.order.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// An operator who runs sale events of a new wine, and the [Warehouse] that has it.
+final class Merchant implements AutoCloseable {
+
+    final Warehouse warehouse = new Warehouse();
+    final ProductId wine = new ProductId(UUID.randomUUID());
+
+    private final Client admin;
+    private final JdbcClient jdbc;
+    private final List<EventId> planned = new ArrayList<>();
+
+    Merchant(Client admin, JdbcClient jdbc) {
+        this.admin = admin;
+        this.jdbc = jdbc;
+        warehouse.has(wine, 1_000);
+    }
+
+    EventId created(EventPlanJson plan) {
+        var answer = admin.post("/api/events", plan.or(wine).json()).expect(201);
+        assertThat(answer.text("status")).isEqualTo("SCHEDULED");
+        var event = new EventId(UUID.fromString(answer.text("id")));
+        planned.add(event);
+        return event;
+    }
+
+    EventId opened(EventPlanJson plan) {
+        var event = created(plan);
+        assertThat(command(event, "open").expect(200).text("status")).isEqualTo("OPEN");
+        return event;
+    }
+
+    /// @param what such as `open` or `pause`
+    Answer command(EventId event, String what) {
+        return admin.post("/api/events/" + event + "/" + what);
+    }
+
+    Answer change(EventId event, String body) {
+        return admin.patch("/api/events/" + event, body);
+    }
+
+    Answer endAt(EventId event, Instant end) {
+        return change(event, "{\"endsAt\":\"%s\"}".formatted(end));
+    }
+
+    Answer delete(EventId event) {
+        return admin.delete("/api/events/" + event);
+    }
+
+    /// As any visitor reads it.
+    Answer view(EventId event) {
+        return admin.withToken(null).get("/api/events/" + event);
+    }
+
+    void awaitStatus(EventId event, String status) {
+        await().untilAsserted(() -> assertThat(view(event).text("status")).isEqualTo(status));
+    }
+
+    /// @return its [EventStatus], which tells more than the status in answers
+    String storedStatus(EventId event) {
+        return jdbc.sql("select status from sale_event where id = ?")
+                .param(event.value())
+                .query(String.class)
+                .single();
+    }
+
+    void awaitStored(EventId event, String status) {
+        await().untilAsserted(() -> assertThat(storedStatus(event)).isEqualTo(status));
+    }
+
+    /// Keeps the timers of this test's events from slowing the next tests down. An ended event
+    /// would be looked at several times a second for ever, because no saga decides its orders.
+    @Override
+    public void close() {
+        try (warehouse) {
+            planned.forEach(event -> command(event, "close"));
+            for (var table : List.of("sale_event", "allocation")) {
+                jdbc.sql(
+                                """
+                                update %s set due_at = now() + interval '1 day'
+                                where status in ('SETTLED', 'GRANTING', 'RETURNING')
+                                  and due_at < now() + interval '1 minute'
+                                """
+                                        .formatted(table))
+                        .update();
+            }
+        }
+    }
+}

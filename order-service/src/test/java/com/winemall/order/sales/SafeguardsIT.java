@@ -1,0 +1,194 @@
+package com.winemall.order.sales;
+
+import static com.winemall.order.sales.EventPlanJson.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PricedLine;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.payments.RememberingProvider;
+import com.winemall.test.TestTokens;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// What protects a release against scripts, and against people with many accounts.
+@OrderServiceTest
+class SafeguardsIT {
+
+    private final int port;
+    private final JdbcClient jdbc;
+    private final RememberingProvider provider;
+    @AutoClose private final Shop shop;
+    @AutoClose private final Merchant merchant;
+
+    SafeguardsIT(@LocalServerPort int port, JdbcClient jdbc, RememberingProvider provider) {
+        this.port = port;
+        this.jdbc = jdbc;
+        this.provider = provider;
+        shop = new Shop(port);
+        merchant = new Merchant(shop.admin, jdbc);
+    }
+
+    @Test
+    void a_lottery_follows_the_secret_whose_hash_was_announced(@TempDir Path directory)
+            throws Exception {
+        var start = Instant.now().plusSeconds(5);
+        var event =
+                merchant.created(
+                        plan().startsAt(start).quantity(4).safeguard("lotteryWindow", "PT1M"));
+        var announced = merchant.view(event);
+        merchant.awaitStored(event, "OPEN");
+        var customers = Stream.generate(() -> shop.newCustomer().withKey("once")).limit(7).toList();
+        var former = customers.getLast();
+        for (var customer : customers) {
+            await().until(() -> enter(event, customer).status() == 202);
+        }
+        assertThat(customers.getFirst().get("/api/events/" + event + "/entries/me").text("outcome"))
+                .isEqualTo("IN_LOTTERY");
+        assertThat(merchant.change(event, "{\"safeguards\":null}").status()).isEqualTo(409);
+        jdbc.sql("insert into former_customer (customer_id, left_at) values (?, now())")
+                .param(former.id().value())
+                .update();
+        await().until(() -> Instant.now().isAfter(start));
+
+        var receipts =
+                customers.stream()
+                        .map(it -> enter(event, it))
+                        .filter(it -> it.status() == 201)
+                        .map(it -> it.text("receipt"))
+                        .toList();
+
+        assertThat(receipts).hasSizeBetween(3, 4);
+        assertThat(former.get("/api/orders").body().path("content")).isEmpty();
+        merchant.command(event, "close");
+        var log =
+                await().until(
+                                () -> shop.visitor.get("/api/events/" + event + "/admissions"),
+                                it -> it.status() == 200)
+                        .content();
+        var lines = log.lines().toList();
+        var secret = lines.getLast().replaceAll(".*\"lotterySecret\":\"(\\w+)\".*", "$1");
+        assertThat(announced.content()).doesNotContain(secret);
+        var verifier =
+                new LogVerifier(
+                        directory, event, shop.visitor.get("/api/events/receipt-keys").content());
+        assertThat(verifier.verify(log, receipts.getFirst(), announced.text("lotteryHash")))
+                .contains("admitted; the receipt is number");
+        assertThat(verifier.verify(log, receipts.getFirst(), "another"))
+                .contains("another secret than was announced");
+        assertThat(verifier.verify(log.replace(secret, "other"), receipts.getFirst()))
+                .contains("the lottery's secret has another hash");
+    }
+
+    @Test
+    void a_release_can_be_limited_to_older_accounts_and_earlier_buyers() {
+        var cutOff = Instant.now().minusSeconds(3_600);
+        shop.paid();
+        var event =
+                merchant.opened(
+                        plan().safeguard("confirmedBefore", cutOff.toString())
+                                .safeguard("boughtBefore", true));
+        var old = Client.newPerson(port, id -> TestTokens.confirmedAt(id, cutOff.minusSeconds(1)));
+        var fresh = Client.newPerson(port, id -> TestTokens.confirmedAt(id, cutOff.plusSeconds(1)));
+        shop.pay(acceptedOf(fresh, fresh.order(merchant.wine, 1).orderId()), fresh);
+
+        assertThat(enter(event, old).status()).isEqualTo(201);
+        assertThat(enter(event, shop.customer).status()).isEqualTo(201);
+        assertThat(enter(event, fresh).text("code"))
+                .as("has bought only since the planning")
+                .isEqualTo("INELIGIBLE");
+        assertThat(merchant.view(event).body().at("/safeguards/boughtBefore").asBoolean()).isTrue();
+    }
+
+    @Test
+    void orders_with_something_in_common_are_held_until_staff_decide() {
+        var event = merchant.opened(plan().safeguard("reviewed", true));
+        var first = buy(event, "one", "010-1111-1111", "1 Vine Road", "visa");
+        var alone = buy(event, "other", "010-9999-9999", "9 Vine Road", "amex");
+        var sameMailbox = buy(event, "one", "010-2222-2222", "2 Vine Road", "a");
+        var samePhone = buy(event, "b", "+82 10 1111 1111", "3 Vine Road", "b");
+        var sameAddress = buy(event, "c", "010-4444-4444", "1, vine road", "c");
+        var sameCard = buy(event, "d", "010-5555-5555", "5 Vine Road", "visa");
+
+        var related = List.of(first, sameMailbox, samePhone, sameAddress, sameCard);
+        await().until(() -> related.stream().allMatch(this::isHeld));
+        var groups = shop.admin.get("/api/events/" + event + "/reviews").expect(200).body();
+        assertThat(groups).hasSize(1);
+        assertThat(groups.at("/0/shared").toString())
+                .isEqualTo("[\"MAILBOX\",\"PHONE\",\"ADDRESS\",\"CARD\"]");
+        assertThat(groups.at("/0/orders")).hasSize(related.size());
+        assertThat(shop.admin.post(first, "shipment", Shop.PARCEL).text("code"))
+                .isEqualTo("ORDER_ON_HOLD");
+        shop.admin.post(alone, "packing").expect(200);
+
+        shop.admin.post(first, "clearance").expect(204);
+        var latecomer = buy(event, "one", "010-6666-6666", "6 Vine Road", "e");
+        await().until(() -> isHeld(latecomer));
+        shop.admin.post(first, "shipment", Shop.PARCEL).expect(200);
+        assertThat(isHeld(sameMailbox)).isTrue();
+    }
+
+    @Test
+    void an_order_is_held_if_its_address_is_changed_to_that_of_another() {
+        var event = merchant.opened(plan().safeguard("reviewed", true));
+        var first = buy(event, "a", "010-1111-1111", "1 Vine Road", "a");
+        var second = buy(event, "b", "010-2222-2222", "2 Vine Road", "b");
+        shop.admin.post(second, "clearance").expect(204);
+
+        shop.admin
+                .put(
+                        "/api/orders/" + second + "/address",
+                        "{" + address("010-2222-2222", "1 Vine Road") + "}")
+                .expect(200);
+
+        await().until(() -> isHeld(first) && isHeld(second));
+    }
+
+    private OrderId buy(EventId event, String mailbox, String phone, String street, String card) {
+        var customer = Client.newPerson(port, id -> TestTokens.withMailbox(id, mailbox));
+        var order =
+                acceptedOf(
+                        customer,
+                        new OrderId(
+                                UUID.fromString(
+                                        enter(event, customer).expect(201).text("orderId"))));
+        customer.put(
+                        "/api/orders/" + order + "/fulfilment",
+                        "{\"type\":\"DELIVERY\"," + address(phone, street) + "}")
+                .expect(200);
+        provider.paysWith(order, card);
+        return shop.pay(order, customer);
+    }
+
+    private static String address(String phone, String street) {
+        return "\"address\":{\"recipient\":\"Kim\",\"phone\":\"%s\",\"postalCode\":\"04524\",\"line1\":\"%s\"}"
+                .formatted(phone, street);
+    }
+
+    private OrderId acceptedOf(Client customer, OrderId order) {
+        shop.saga.accept(order, new PricedLine(merchant.wine, "Noon", 9_000, 1), Shop.WINDOW);
+        customer.awaitStatus(order, "NOTPAYED");
+        return order;
+    }
+
+    private boolean isHeld(OrderId order) {
+        return shop.admin.get(order).body().path("hold").asString("").equals("REVIEW");
+    }
+
+    private static Answer enter(EventId event, Client customer) {
+        return customer.post("/api/events/" + event + "/entries");
+    }
+}

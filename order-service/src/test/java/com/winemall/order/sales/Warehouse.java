@@ -1,0 +1,152 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.product.AllotmentCommand;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.product.ProductCommand;
+import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.contracts.reply.OrderReply;
+import com.winemall.test.TestTopic;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/// Simulates product-service for sale events: answers their commands at once.
+final class Warehouse implements AutoCloseable {
+
+    static final long LIST_PRICE = 30_000;
+
+    private static final Duration PAUSE = Duration.ofMillis(5);
+
+    /// Only written to, so all tests share it.
+    private static final TestTopic<OrderReply> REPLIES = TestTopic.open(Topics.ORDER_REPLIES);
+
+    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
+
+    private final Map<ProductId, Integer> stock = new ConcurrentHashMap<>();
+    private final List<ProductCommand> heard = new CopyOnWriteArrayList<>();
+    private final Thread thread;
+
+    private volatile boolean closed;
+    private volatile boolean silent;
+    private volatile int rest;
+    private volatile int unitsOfHeir;
+
+    Warehouse() {
+        thread = Thread.ofVirtual().start(this::run);
+    }
+
+    void has(ProductId product, int units) {
+        stock.put(product, units);
+    }
+
+    /// Units arrive, and the planned event is told.
+    void receives(EventId event, int units) {
+        var asked = earmarks(event).getLast();
+        stock.merge(asked.productId(), units, Integer::sum);
+        answer(asked);
+    }
+
+    List<EarmarkStock> earmarks(EventId event) {
+        return heard(EarmarkStock.class, event).distinct().toList();
+    }
+
+    /// Answers these commands once more.
+    void repeats(List<AllotStock> asked) {
+        asked.forEach(this::answer);
+    }
+
+    /// @param inAll what the heir has with these units
+    void passesOn(int units, int inAll) {
+        rest = units;
+        unitsOfHeir = inAll;
+    }
+
+    EventId heirOf(EventId event) {
+        return heard(ReturnAllotment.class, event).findAny().orElseThrow().heir();
+    }
+
+    /// Stops answering.
+    void silent(boolean now) {
+        silent = now;
+    }
+
+    List<AllotStock> allotments(EventId event) {
+        return heard(AllotStock.class, event).toList();
+    }
+
+    boolean isReturned(EventId event) {
+        return heard(ReturnAllotment.class, event).findAny().isPresent();
+    }
+
+    private <C extends AllotmentCommand> Stream<C> heard(Class<C> type, EventId event) {
+        return heard.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(command -> command.eventId().equals(event));
+    }
+
+    private void run() {
+        while (!closed) {
+            var all = commands.messages();
+            for (var command : all.subList(heard.size(), all.size())) {
+                heard.add(command);
+                if (!silent) {
+                    answer(command);
+                }
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private void answer(ProductCommand command) {
+        switch (command) {
+            case EarmarkStock it -> {
+                int units = Math.min(it.quantity(), stock.getOrDefault(it.productId(), 0));
+                REPLIES.send(new StockEarmarked(it.commandId(), it.eventId(), units));
+            }
+            case AllotStock it -> REPLIES.send(allot(it));
+            case ReturnAllotment it ->
+                    REPLIES.send(
+                            new AllotmentReturned(
+                                    it.commandId(),
+                                    it.eventId(),
+                                    rest,
+                                    it.heir() == null ? null : unitsOfHeir));
+            default -> {}
+        }
+    }
+
+    private AllotmentReply allot(AllotStock command) {
+        int available = stock.getOrDefault(command.productId(), 0);
+        if (available < command.quantity()) {
+            return new AllotmentRejected(
+                    command.commandId(), command.eventId(), command.quantity(), available);
+        }
+        long price = command.price() == null ? LIST_PRICE : command.price();
+        return new StockAllotted(command.commandId(), command.eventId(), command.quantity(), price);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        try {
+            thread.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        commands.close();
+    }
+}

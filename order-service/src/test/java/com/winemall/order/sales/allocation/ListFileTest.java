@@ -1,0 +1,65 @@
+package com.winemall.order.sales.allocation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.order.sales.allocation.ListFile.Row;
+import com.winemall.starter.web.ProblemException;
+import java.nio.charset.Charset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ListFileTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kim@example.com\t3\nlee@example.com\t0\n",
+                "kim@example.com,3\r\nlee@example.com,0",
+                "\"Kim, Haneul\";kim@example.com;3\n\"Lee\";lee@example.com;0",
+                "kim@example.com\t3\nlee@example.com, 0",
+                "kim@example.com 3\nlee@example.com  0",
+                "3\t Kim Haneul \t kim@example.com\u00A0\n0\t\tlee@example.com"
+            })
+    void copied_cells_and_files_are_read_whatever_separates_them(String list) {
+        assertThat(read(list))
+                .containsExactly(
+                        new Row(1, "kim@example.com", 3), new Row(2, "lee@example.com", 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void the_header_says_which_number_is_meant_and_rows_keep_their_numbers(String encoding) {
+        var file =
+                "\uFEFF이메일,2024,수량\n\nkim@example.com,12,3\n".getBytes(Charset.forName(encoding));
+
+        assertThat(ListFile.read(file)).containsExactly(new Row(3, "kim@example.com", 3));
+    }
+
+    @Test
+    void a_quantity_is_never_guessed() {
+        assertThat(
+                        read(
+                                "a@example.com\t12\t3\nb@example.com\t1.5\nc@example.com\t-1\nd@example.com"))
+                .hasSize(4)
+                .allMatch(row -> row.quantity() == null);
+    }
+
+    @Test
+    void a_first_row_with_a_mistyped_address_is_no_header() {
+        assertThat(read("kim.example.com,3")).containsExactly(new Row(1, "", 3));
+    }
+
+    @Test
+    void an_open_quote_is_refused() {
+        assertThatThrownBy(() -> read("\"kim@example.com,3\nlee@example.com,1"))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    private static List<Row> read(String list) {
+        return ListFile.read(list.getBytes(UTF_8));
+    }
+}

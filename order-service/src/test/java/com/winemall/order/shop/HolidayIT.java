@@ -1,0 +1,124 @@
+package com.winemall.order.shop;
+
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.linesOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.OrderLine;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@OrderServiceTest
+class HolidayIT {
+
+    private static final String ORDER = linesOf(new OrderLine(BAROLO, 1));
+
+    @AutoClose private final Shop shop;
+
+    private final JdbcClient jdbc;
+    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private final Instant tomorrow = now.plus(Duration.ofDays(1));
+
+    HolidayIT(@LocalServerPort int port, JdbcClient jdbc) {
+        this.shop = new Shop(port);
+        this.jdbc = jdbc;
+    }
+
+    @AfterEach
+    void open() {
+        shop.admin.delete("/api/closure").expect(204);
+    }
+
+    @Test
+    void no_request_leads_to_a_new_order_until_the_shop_is_opened() {
+        var event = "/api/events/" + UUID.randomUUID();
+        var one = "{\"quantity\":1}";
+        close(now, tomorrow).expect(200);
+
+        assertThat(
+                        List.of(
+                                shop.customer.post("/api/orders", ORDER),
+                                shop.customer.withKey("a key").post("/api/orders", ORDER),
+                                shop.customer.post(event + "/entries", one),
+                                shop.admin.post(
+                                        event + "/wishes/" + UUID.randomUUID() + "/grant", one),
+                                shop.admin.post(
+                                        event + "/allocations/grants",
+                                        "{\"email\":\"a@b.c\",\"quantity\":1}")))
+                .allSatisfy(answer -> {
+                    assertThat(answer.code()).isEqualTo("SHOP_CLOSED");
+                    assertThat(answer.text("until")).isEqualTo(tomorrow.toString());
+                    assertThat(answer.text("/message/ko")).isEqualTo("설 연휴");
+                });
+        assertThat(shop.admin.put(event + "/wishes/me", one).code()).isEqualTo("SHOP_CLOSED");
+
+        shop.admin.delete("/api/closure").expect(204);
+        shop.customer.withKey("a key").post("/api/orders", ORDER).expect(202);
+    }
+
+    @Test
+    void running_orders_are_answered_paid_and_refunded() {
+        var order = shop.accepted();
+        var placed = shop.customer.withKey("lost").post("/api/orders", ORDER);
+        close(now, tomorrow).expect(200);
+
+        assertThat(shop.customer.withKey("lost").post("/api/orders", ORDER).text("id"))
+                .isEqualTo(placed.text("id"));
+        shop.pay(order);
+        shop.refund(order, 1_000);
+        shop.awaitRefunds(order, "REFUNDED");
+    }
+
+    @Test
+    void a_closure_begins_and_ends_by_itself() {
+        var planned = close(tomorrow, tomorrow.plusSeconds(60));
+        assertThat(planned.text("closed")).isEqualTo("false");
+        assertThat(planned.time("/closure/from")).isEqualTo(tomorrow);
+        shop.customer.post("/api/orders", ORDER).expect(202);
+
+        assertThat(close(now, Instant.now().plusSeconds(3)).text("closed")).isEqualTo("true");
+
+        await().until(() -> shop.customer.post("/api/orders", ORDER).status() == 202);
+        assertThat(shop.admin.get("/api/closure").has("closure")).isFalse();
+    }
+
+    @Test
+    void a_closure_that_another_instance_has_set_applies_here() {
+        jdbc.sql(
+                        "insert into shop_closure values (true, now(), now() + interval '1 day', '휴무', 'Away')")
+                .update();
+        jdbc.sql("notify closure_changed, 'changed'").update();
+
+        await().until(() -> shop.admin.get("/api/closure").at("/closed").asBoolean());
+    }
+
+    @Test
+    void a_time_that_cannot_be_meant_is_refused() {
+        close(now, now.minusSeconds(1)).expect(400);
+        close(tomorrow, tomorrow).expect(400);
+        close(now, now.plus(Duration.ofDays(400))).expect(400);
+
+        assertThat(shop.admin.get("/api/closure").has("closure")).isFalse();
+    }
+
+    private Answer close(Instant from, Instant until) {
+        var body =
+                """
+                {"from":"%s","until":"%s","message":{"ko":"설 연휴","en":"New Year"}}
+                """
+                        .formatted(from, until);
+        return shop.admin.put("/api/closure", body);
+    }
+}

@@ -1,0 +1,61 @@
+package com.winemall.order.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.instances.Instances;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.test.ScriptedServer;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.client.RestClient;
+
+class UserServiceMembersTest {
+
+    private static final String LOOKUP = "POST /api/users/lookups";
+
+    @AutoClose private final ScriptedServer users = new ScriptedServer();
+    private final Members members =
+            new UserServiceMembers(
+                    new UserServiceMembers.Settings(Instances.valueOf(users.url())),
+                    RestClient.builder());
+
+    @Test
+    void a_long_list_is_asked_for_in_parts_with_the_token_of_the_operator() {
+        var id = new CustomerId(UUID.randomUUID());
+        users.answer(LOOKUP, 200, "[]");
+        users.answer(
+                LOOKUP,
+                200,
+                """
+                [{"id":"%s","email":"kim@example.com","name":"Kim","grade":"VIP",
+                  "emailConfirmed":true,"adult":false}]
+                """
+                        .formatted(id));
+        var emails = IntStream.rangeClosed(1, 501).mapToObj(i -> i + "@example.com").toList();
+
+        var found = members.withEmails(emails, "Bearer of-the-operator");
+
+        assertThat(found)
+                .containsExactly(new Members.Member(id, "kim@example.com", "Kim", true, false));
+        assertThat(users.requests().getLast().body())
+                .isEqualTo("{\"emails\":[\"501@example.com\"]}");
+        assertThat(users.requests().getLast().header("Authorization"))
+                .isEqualTo("Bearer of-the-operator");
+    }
+
+    @Test
+    void an_outage_does_not_make_customers_unknown() {
+        users.answer(LOOKUP, 503, "{}");
+
+        assertThatThrownBy(() -> members.withEmails(List.of("kim@example.com"), "Bearer x"))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        e -> assertThat(e.problem()).isEqualTo(CommonProblem.SERVICE_UNAVAILABLE));
+    }
+}
