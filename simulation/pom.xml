@@ -87,7 +87,8 @@
                   <parseSurefireConfig>false</parseSurefireConfig>
                   <parseSurefireArgLine>false</parseSurefireArgLine>
                   <targetClasses>
-                    <class>com.winemall.order.core.*</class>
+                    <class>com.winemall.order.orders.core.*</class>
+<class>com.winemall.order.sales.core.*</class>
                     <class>com.winemall.orchestrator.saga.Decider</class>
                     <class>com.winemall.orchestrator.saga.PlaceOrderSaga</class>
                     <class>com.winemall.orchestrator.saga.SagaDefinition</class>
@@ -95,7 +96,10 @@
                     <class>com.winemall.orchestrator.saga.Transition</class>
                     <class>com.winemall.product.stock.Allotment</class>
                     <class>com.winemall.product.stock.Allotments</class>
-                    <class>com.winemall.product.stock.Hold</class>
+                    <class>com.winemall.product.stock.Earmark</class>
+<class>com.winemall.product.stock.Earmarks</class>
+<class>com.winemall.product.stock.EventStock</class>
+<class>com.winemall.product.stock.Hold</class>
                     <class>com.winemall.product.stock.Hold$*</class>
                     <class>com.winemall.product.stock.OrderHolds</class>
                     <class>com.winemall.product.stock.ReservationQueue</class>
@@ -110,6 +114,7 @@
                     <class>*Test</class>
                     <class>*Test$*</class>
                     <class>*.StoredOrder</class>
+<class>*.StoredSale</class>
                   </excludedClasses>
                   <!-- The unit tests of these classes kill mutants, too. -->
                   <additionalClasspathElements>
@@ -120,7 +125,7 @@
                   </additionalClasspathElements>
                   <targetTests>
                     <test>com.winemall.simulation.*Simulation</test>
-                    <test>com.winemall.order.core.*Test</test>
+                    <test>com.winemall.order.*.core.*Test</test>
                     <test>com.winemall.orchestrator.saga.DeciderTest</test>
                     <test>com.winemall.orchestrator.saga.StockReductionsTest</test>
                     <test>com.winemall.product.stock.*Test</test>

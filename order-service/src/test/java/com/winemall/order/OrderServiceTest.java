@@ -1,6 +1,5 @@
 package com.winemall.order;
 
-import com.winemall.order.sales.GuestList;
 import com.winemall.order.sales.KnownMembers;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.starter.secret.LocalMall;
@@ -22,7 +21,7 @@ import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.TestPropertySource;
 
 /// Starts the service with the settings of the local mall, once for all tests. The payment provider
-/// records all calls, tests choose the eligible customers, and timers run often.
+/// records all calls,   and timers run often.
 ///
 /// No saga answers most orders, so their events are repeated only after an hour. A test of that
 /// repetition moves `due_at` back by an hour.
@@ -79,10 +78,6 @@ public @interface OrderServiceTest {
             return new KnownMembers();
         }
 
-        @Bean
-        @Primary
-        GuestList guestList() {
-            return new GuestList();
-        }
+        
     }
 }

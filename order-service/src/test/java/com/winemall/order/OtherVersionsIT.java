@@ -86,9 +86,9 @@ class OtherVersionsIT {
     private void plan(String reply, UUID event) {
         jdbc.sql(
                         """
-                        insert into sale_event (
+                        insert into sale (
                             id, name, product_id, quantity, per_customer, waiting_line, starts_at,
-                            opens_at, ends_at, status, allotments, created_at)
+                            opens_at, ends_at, status, requests, created_at)
                         values (
                             :id, 'of version 1', :id, 500, 1, false, now() + interval '1 hour',
                             now() + interval '1 hour', now() + interval '2 hours', 'SCHEDULED', 0,

@@ -1,5 +1,9 @@
 package com.winemall.simulation;
 
+import java.util.Objects;
+import com.winemall.order.orders.core.OrderState;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.test.util.ReflectionTestUtils;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -232,7 +236,7 @@ final class SimulatedOrders implements SimulatedService {
                         now(),
                         settings,
                         () -> new UUID(3, ++ids),
-                        locked.stream().map(Order::asStored).toList(),
+                        locked.stream().map(SimulatedOrders::reread).toList(),
                         sources);
         rules.accept(batch);
         batch.placedOrders().forEach(this::store);
@@ -296,5 +300,13 @@ final class SimulatedOrders implements SimulatedService {
 
     Instant now() {
         return network.now().plus(skew);
+    }
+
+    /// Returns the order as it would be read after it was stored, without the marks of its changes.
+    private static Order reread(Order order) {
+        var state = new OrderState(order.checkout(), order.bill(), order.status(), order.version(), order.updatedAt());
+        ReflectionUtils.shallowCopyFieldState(Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
+        var placement = ReflectionTestUtils.getField(order, "placement");
+        return new Order((Order.Placement) Objects.requireNonNull(placement), state);
     }
 }

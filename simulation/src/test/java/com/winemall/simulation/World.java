@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import com.winemall.order.orders.core.OrderOrigin;
 import static com.winemall.simulation.SimulatedStock.EVENT;
 import static com.winemall.simulation.SimulatedStock.PRICE;
 import static com.winemall.simulation.SimulatedStock.WINE;
@@ -245,8 +246,8 @@ final class World {
         boolean hasCoupon = random.nextInt(3) == 0;
         var customer = hasCoupon ? SimulatedCoupons.OWNER : new CustomerId(id.value());
         if (random.nextInt(4) == 0) {
-            return Order.admitted(
-                    id, customer, line, WhenOutOfStock.CANCEL, EVENT, ORDER_TIMES, orders.now());
+            var terms = new Order.Terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, EVENT, null);
+return Order.ofSale(id, customer, line, terms, ORDER_TIMES, orders.now());
         }
         return Order.placed(
                 id,

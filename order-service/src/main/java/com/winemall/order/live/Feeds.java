@@ -33,13 +33,13 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
     private final OrderReader reader;
 
     Feeds(
-            JdbcClient jdbc,
+            
             Orders orders,
             LiveSettings settings,
             MeterRegistry meters,
             Clock clock) {
         this.clock = clock;
-        this.reader = new OrderReader(jdbc, orders, settings, meters, clock, this);
+        this.reader = new OrderReader(orders, settings, meters, clock, this);
         Gauge.builder(
                         "winemall.live.subscribers",
                         () -> open.stream().mapToInt(feed -> feed.subscribers().size()).sum())

@@ -34,14 +34,13 @@ final class OrderReader extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(OrderReader.class);
 
-    private static final String COLUMNS =
-            "id, customer_id, status, reason, position::bigint, version, updated_at";
+    
 
     private static final int BATCH_MAX = 200;
     private static final long IDLE_LOOK_MILLIS = 200;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final JdbcClient jdbc;
+    
     private final LiveSettings settings;
     private final Orders orders;
     private final Counter reads;
@@ -52,14 +51,14 @@ final class OrderReader extends Worker {
     private final BlockingQueue<Id<?>> requests = new LinkedBlockingQueue<>();
 
     OrderReader(
-            JdbcClient jdbc,
+            
             Orders orders,
             LiveSettings settings,
             MeterRegistry meters,
             Clock clock,
             Feeds feeds) {
         super("live-reader");
-        this.jdbc = jdbc;
+        
         this.settings = settings;
         this.orders = orders;
         this.reads =
@@ -114,29 +113,7 @@ final class OrderReader extends Worker {
             return;
         }
         reads.increment();
-        jdbc.sql(
-                        """
-                        select %1$s
-                        from unnest(:customers::uuid[]) as wanted (customer)
-                        cross join lateral (
-                            select %1$s
-                            from customer_order
-                            where customer_id = customer
-                              and (status not in ('DELIVERED', 'COLLECTED', 'STOCK_OUT',
-                                                  'TIMEOUT', 'CANCELLED')
-                                   or updated_at > :since)
-                            order by id desc
-                            limit :each
-                        ) as shown
-                        order by id
-                        """
-                                .formatted(COLUMNS))
-                .param("customers", texts(customers, CustomerId::value))
-                .param("since", utc(clock.instant().minus(Feeds.RECENT)))
-                .param("each", settings.snapshotMax())
-                .query(OrderReader::update)
-                .list()
-                .forEach(feeds::send);
+        orders.currentStatuses(customers, clock.instant().minus(Feeds.RECENT), settings.snapshotMax()).forEach(order -> feeds.send(update(order)));
     }
 
     private void readChanged(List<OrderId> changed) {
@@ -146,16 +123,8 @@ final class OrderReader extends Worker {
         }
     }
 
-    private static CustomerUpdate update(ResultSet row, int number) throws SQLException {
-        return new CustomerUpdate(
-                new CustomerId(row.getObject("customer_id", UUID.class)),
-                row.getLong("version"),
-                new Frame(
-                        Frame.Kind.ORDER,
-                        row.getObject("id", UUID.class),
-                        row.getString("status"),
-                        row.getString("reason"),
-                        row.getObject("position", Long.class),
-                        instant(row, "updated_at")));
+    private static CustomerUpdate update(Orders.CurrentStatus order) {
+        var reason = order.reason();
+        return new CustomerUpdate(order.customerId(), order.version(), new Frame(Frame.Kind.ORDER, order.id().value(), order.status().name(), reason == null ? null : reason.name(), order.position(), order.updatedAt()));
     }
 }

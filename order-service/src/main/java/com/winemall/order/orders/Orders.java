@@ -1,5 +1,7 @@
 package com.winemall.order.orders;
 
+import com.winemall.contracts.CancelReason;
+import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Order;
@@ -29,8 +31,7 @@ public interface Orders {
     /// Updates orders, and inserts or replaces payments.
     void update(List<Order> orders, List<Payment> payments);
 
-    /// Has no effect if the order has a version already.
-    void rememberTerms(OrderId id, String version);
+    
 
     /// Unknown ids are left out.
     List<Order> findAll(Set<OrderId> ids);
@@ -49,4 +50,18 @@ public interface Orders {
             int size);
 
     long count(CustomerId customer, @Nullable OrderStatus status);
+
+    /// Returns the addresses of a customer's orders, the newest order first.
+    List<Delivery> deliveriesOf(CustomerId customer);
+
+    /// Returns the statuses of the orders that are under way, or have changed since a time.
+    ///
+    /// @param max the number of orders for each customer; the newest are chosen
+    List<CurrentStatus> currentStatuses(Collection<CustomerId> customers, Instant since, int max);
+
+    /// @param note for the courier
+    record Delivery(OrderId orderId, Fulfilment.Address address, @Nullable String note) {}
+
+    /// @param position in the queue for stock, from 1
+    record CurrentStatus(OrderId id, CustomerId customerId, OrderStatus status, @Nullable CancelReason reason, @Nullable Long position, long version, Instant updatedAt) {}
 }

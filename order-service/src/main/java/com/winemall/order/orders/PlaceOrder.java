@@ -33,7 +33,7 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
         /// Too many orders of the customer have ended unpaid.
         record Paused(Instant until) implements Refusal {}
 
-        record Closed(Holiday closure) implements Refusal {}
+        record Closed(Holiday holiday) implements Refusal {}
 
         /// The first request with this key is under way.
         record InProgress() implements Refusal {}

@@ -41,15 +41,15 @@ public class PlaceOrderHandler implements CommitOwner {
     private final OrderLimits limits;
     private final GroupCommit<PlaceOrder, Outcome> commits;
     private final Set<IdempotencyKey> underWay = ConcurrentHashMap.newKeySet();
-    private final Holidays closures;
+    private final Holidays holidays;
 
     PlaceOrderHandler(
             OrderBatches batches,
             StoredAnswers answers,
             OrderLimits limits,
             TransactionOperations transaction,
-            Holidays closures) {
-        this.closures = closures;
+            Holidays holidays) {
+        this.holidays = holidays;
         this.batches = batches;
         this.answers = answers;
 
@@ -62,9 +62,9 @@ public class PlaceOrderHandler implements CommitOwner {
     /// @throws GroupCommit.Overloaded if too many orders are waiting to be placed
     public Outcome handle(PlaceOrder command) {
         var answer = command.answer();
-        var closure = closures.inForce().orElse(null);
-        if (closure != null) {
-            return whileClosed(answer, closure);
+        var holiday = holidays.inForce().orElse(null);
+        if (holiday != null) {
+            return whileClosed(answer, holiday);
         }
         if (answer == null) {
             return commits.commit(command);
@@ -80,11 +80,11 @@ public class PlaceOrderHandler implements CommitOwner {
     }
 
     /// An order that was placed before the shop closed still gets its answer.
-    private Outcome whileClosed(@Nullable StoredAnswer answer, Holiday closure) {
+    private Outcome whileClosed(@Nullable StoredAnswer answer, Holiday holiday) {
         return Optional.ofNullable(answer)
                 .flatMap(it -> answers.find(it.key()))
                 .<Outcome>map(Outcome.Repeated::new)
-                .orElse(new Outcome.Closed(closure));
+                .orElse(new Outcome.Closed(holiday));
     }
 
     private List<Outcome> placeAll(List<PlaceOrder> commands) {
@@ -119,7 +119,7 @@ public class PlaceOrderHandler implements CommitOwner {
             }
         }
         answers.remove(unused);
-        placeAdmitted(placed);
+        batches.place(placed);
         return outcomes;
     }
 
@@ -135,7 +135,7 @@ public class PlaceOrderHandler implements CommitOwner {
         if (refusal != null) {
             return refusal;
         }
-        placeAdmitted(List.of(order));
+        batches.place(List.of(order));
         return new Outcome.Placed(order);
     }
 
@@ -156,11 +156,7 @@ public class PlaceOrderHandler implements CommitOwner {
                                         }));
     }
 
-    /// Places orders without a check of limits, in the transaction under way. Sale events have
-    /// limits of their own.
-    public void placeAdmitted(Collection<Order> admitted) {
-        batches.place(admitted);
-    }
+    
 
     private StoredAnswer earlier(StoredAnswer answer) {
         return answers.find(answer.key())

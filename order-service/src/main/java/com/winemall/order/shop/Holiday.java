@@ -1,13 +1,17 @@
 package com.winemall.order.shop;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
 import java.util.Map;
 
+/// A time during which the shop takes no new orders. The HTTP API calls it a closure.
+///
 /// @param until when the shop opens again
 /// @param message why, for customers
+@Schema(name = "Closure")
 public record Holiday(Instant from, Instant until, LocalizedText message) {
 
     public static final Problem SHOP_CLOSED = new Problem("SHOP_CLOSED", 409, "The shop is closed");

@@ -1,5 +1,7 @@
 package com.winemall.order.shop;
 
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -25,6 +27,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
+@Tag(name = "Closure")
 @RestController
 @RequestMapping("/api/closure")
 class HolidayController {
@@ -34,11 +37,11 @@ class HolidayController {
     /// Catches a mistyped year.
     private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
-    private final Holidays closures;
+    private final Holidays holidays;
     private final Clock clock;
 
-    HolidayController(Holidays closures, Clock clock) {
-        this.closures = closures;
+    HolidayController(Holidays holidays, Clock clock) {
+        this.holidays = holidays;
         this.clock = clock;
     }
 
@@ -46,16 +49,16 @@ class HolidayController {
     @Operation(summary = "Get the present or next holidays")
     @SecurityRequirements
     @GetMapping
-    ClosureView find() {
-        return closures.notOver()
-                .map(it -> new ClosureView(it.includes(clock.instant()), it))
-                .orElse(new ClosureView(false, null));
+    HolidayView find() {
+        return holidays.notOver()
+                .map(it -> new HolidayView(it.includes(clock.instant()), it))
+                .orElse(new HolidayView(false, null));
     }
 
-    /// Replaces the closure that was set before.
+    /// Replaces the holiday that was set before.
     @Operation(summary = "Close the shop for holidays")
     @PutMapping
-    ClosureView set(Caller caller, @Valid @RequestBody NewClosure body) {
+    HolidayView set(Caller caller, @Valid @RequestBody NewHoliday body) {
         var now = clock.instant();
         var from = body.from() == null || body.from().isBefore(now) ? now : body.from();
         if (body.until().isAfter(now.plus(AHEAD_MAX))) {
@@ -66,33 +69,36 @@ class HolidayController {
             throw ProblemException.invalid("until", "must be in the future, and after from");
         }
         var message = new LocalizedText(body.message().ko().strip(), body.message().en().strip());
-        closures.set(new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, message));
+        holidays.set(new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, message));
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("from", from)
                 .addKeyValue("until", until)
-                .log("closure set");
+                .log("holiday set");
         return find();
     }
 
-    /// Opens the shop at once, or calls a planned closure off.
+    /// Opens the shop at once, or calls a planned holiday off.
     @Operation(summary = "End the shop's holidays")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(Caller caller) {
-        closures.remove();
-        log.atInfo().addKeyValue("callerId", caller.id()).log("closure removed");
+        holidays.remove();
+        log.atInfo().addKeyValue("callerId", caller.id()).log("holiday removed");
     }
 
     /// @param closure the present or the next one
-    record ClosureView(boolean closed, @Nullable Holiday closure) {}
+    @Schema(name = "ClosureView")
+    record HolidayView(boolean closed, @Nullable Holiday closure) {}
 
     /// @param from at once if absent
-    record NewClosure(
+    @Schema(name = "NewClosure")
+    record NewHoliday(
             @Nullable Instant from,
             @NotNull Instant until,
-            @NotNull @Valid ClosureMessage message) {}
+            @NotNull @Valid HolidayMessage message) {}
 
-    record ClosureMessage(
+    @Schema(name = "ClosureMessage")
+    record HolidayMessage(
             @NotBlank @Size(max = 300) String ko, @NotBlank @Size(max = 300) String en) {}
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.shop;
 
+import java.util.function.Consumer;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 
@@ -14,14 +15,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The closure, kept in memory so that checking it costs an order no query. Each instance reads it
-/// again when it is notified of a change, or may have missed one.
+/// Keeps the planned holiday in memory, so that checking it costs an order no query. Each instance
+/// reads it again when it is notified of a change, or may have missed a notification.
 @Component
 public class Holidays implements NotificationListener {
 
-    private static final String CHANNEL = "closure_changed";
+    private static final String CHANNEL = "holiday_changed";
 
-    private final JdbcClient jdbc;
+    private final HolidayPlans plans;
     private final PostgresNotifications notifications;
     private final TransactionOperations transaction;
     private final Clock clock;
@@ -30,32 +31,32 @@ public class Holidays implements NotificationListener {
     private volatile boolean isRead;
 
     Holidays(
-            JdbcClient jdbc,
+            HolidayPlans plans,
             PostgresNotifications notifications,
             TransactionOperations transaction,
             Clock clock) {
-        this.jdbc = jdbc;
+        this.plans = plans;
         this.notifications = notifications;
         this.transaction = transaction;
         this.clock = clock;
     }
 
-    /// Empty while the shop is open.
+    /// Returns empty while the shop is open.
     public Optional<Holiday> inForce() {
         return notOver().filter(it -> it.includes(clock.instant()));
     }
 
-    /// For controllers.
+    /// Refuses a request that would lead to a new order during a holiday.
     ///
     /// @throws ProblemException `SHOP_CLOSED`
     public void requireOpen() {
-        var closure = inForce();
-        if (closure.isPresent()) {
-            throw closure.get().refusal();
+        var holiday = inForce();
+        if (holiday.isPresent()) {
+            throw holiday.get().refusal();
         }
     }
 
-    /// Also one that has not begun.
+    /// Returns the present holiday, or one that has not begun yet.
     Optional<Holiday> notOver() {
         if (!isRead) {
             resync();
@@ -63,28 +64,17 @@ public class Holidays implements NotificationListener {
         return Optional.ofNullable(known).filter(it -> it.until().isAfter(clock.instant()));
     }
 
-    void set(Holiday closure) {
-        change(
-                jdbc.sql(
-                                """
-                                insert into shop_closure (closed_at, open_at, message_ko, message_en)
-                                values (:from, :until, :ko, :en)
-                                on conflict (id) do update
-                                set closed_at = :from, open_at = :until, message_ko = :ko, message_en = :en
-                                """)
-                        .param("from", utc(closure.from()))
-                        .param("until", utc(closure.until()))
-                        .param("ko", closure.message().ko())
-                        .param("en", closure.message().en()));
+    void set(Holiday holiday) {
+        change(plan -> plan.set(holiday));
     }
 
     void remove() {
-        change(jdbc.sql("delete from shop_closure"));
+        change(HolidayPlan::clear);
     }
 
-    private void change(JdbcClient.StatementSpec statement) {
+    private void change(Consumer<HolidayPlan> change) {
         transaction.executeWithoutResult(_ -> {
-            statement.update();
+            change.accept(plans.findOneById(HolidayPlan.THE_ONE));
             notifications.send(CHANNEL, List.of("changed"));
         });
         resync();
@@ -103,17 +93,7 @@ public class Holidays implements NotificationListener {
     /// Synchronized, so that an older row never replaces a newer one.
     @Override
     public synchronized void resync() {
-        known =
-                jdbc.sql("select closed_at, open_at, message_ko, message_en from shop_closure")
-                        .query((row, _) ->
-                                new Holiday(
-                                        instant(row, "closed_at"),
-                                        instant(row, "open_at"),
-                                        new LocalizedText(
-                                                row.getString("message_ko"),
-                                                row.getString("message_en"))))
-                        .optional()
-                        .orElse(null);
+        known = plans.findOneById(HolidayPlan.THE_ONE).holiday();
         isRead = true;
     }
 }

@@ -1,5 +1,7 @@
 package com.winemall.order.sales;
 
+import java.util.stream.Gatherers;
+import org.junit.jupiter.api.Tag;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.WINDOW;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -125,13 +127,66 @@ class AllocationIT {
         list(kim, 3);
 
         transaction.executeWithoutResult(_ -> {
-            jdbc.sql("select id from allocation where id = ? for no key update")
+            jdbc.sql("select id from sale where id = ? for no key update")
                     .param(id.value())
                     .query()
                     .singleRow();
             assertThat(take(park, 1, "first").code()).isEqualTo("INELIGIBLE");
             assertThat(wish(park, 1).code()).isEqualTo("INELIGIBLE");
         });
+    }
+
+    @Test
+    void a_customer_does_not_wait_for_another_one_who_is_taking_a_share(@Autowired SaleChanges changes) {
+        plan(4, "");
+        list(kim, 2, lee, 2);
+
+        var answer = changes.changeShare(id, kim.id(), _ -> take(lee, 2, "first"));
+
+        assertThat(answer.orElseThrow().status()).isEqualTo(201);
+    }
+
+    @Test
+    @Tag("nightly")
+    void five_thousand_customers_take_their_shares_at_once() {
+        warehouse.has(merchant.wine, 5_000);
+        plan(5_000, "");
+        var crowd = IntStream.range(0, 5_000).mapToObj(i -> members.add("Guest " + i, true)).toList();
+        csv("PUT", "", crowd.stream().map(it -> it.email() + ",1").collect(Collectors.joining("\n"))).expect(200);
+        var clients = crowd.stream().map(this::as).toList();
+
+        long start = System.nanoTime();
+        var statuses = clients.stream().gather(Gatherers.mapConcurrent(200, it -> it.post(event("/entries"), "{}").status())).toList();
+
+        System.out.printf("5,000 shares were taken in %d ms%n", Duration.ofNanos(System.nanoTime() - start).toMillis());
+        assertThat(statuses).containsOnly(201);
+        assertThat(admin.get("/api/allocations/" + id).at("/totals/taken").asInt()).isEqualTo(5_000);
+        assertThat(brokenRules()).isEmpty();
+    }
+
+    @Test
+    void an_allocation_is_called_off_like_a_release() {
+        plan(6, ",\"leftover\":{\"to\":\"STAFF\"}");
+        list(kim, 2, lee, 2);
+        var paid = take(kim, 2, "first").orderId();
+        pay(paid, kim, 2);
+        wish(lee, 2).expect(200);
+
+        admin.post(event("/cancellation"), "{\"message\":\"Corked.\"}").expect(200);
+
+        as(kim).awaitStatus(paid, "CANCELLED");
+        var done = await().until(() -> admin.get(event("/cancellation")), it -> it.at("/finished").asBoolean());
+        assertThat(done.number("cancelled")).isEqualTo(1);
+        assertThat(notices.await(2, it -> it instanceof QueueEvent.EventCalledOff && it.eventId().equals(id))).extracting(QueueEvent::customerId).containsExactlyInAnyOrder(kim.id(), lee.id());
+        assertThat(take(lee, 2, "late").code()).isEqualTo("EVENT_CLOSED");
+        assertThat(give(park, 1).code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.view(id).text("calledOff")).isEqualTo("Corked.");
+        assertThat(own(lee).path("calledOff").asString()).isEqualTo("Corked.");
+        assertThat(own(lee).path("status").asString()).isEqualTo("CLOSED");
+        shop.saga.cancel(paid, CancelReason.OPERATOR);
+        awaitStatus("CLOSED");
+        assertThat(log()).doesNotContain("GRANTED");
+        assertThat(brokenRules()).isEmpty();
     }
 
     @Test
@@ -330,7 +385,7 @@ class AllocationIT {
         var start = Instant.now().plus(Duration.ofDays(9));
         var release =
                 merchant.created(
-                        EventPlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
+                        SalePlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
         var unknown = plan(4, restFor(UUID.randomUUID()));
         plan(4, restFor(release));
         warehouse.passesOn(4, 14);
@@ -418,7 +473,7 @@ class AllocationIT {
 
     @Test
     void a_release_that_is_to_get_the_rest_is_deleted_only_after_the_allocation() {
-        var release = merchant.created(EventPlanJson.plan());
+        var release = merchant.created(SalePlanJson.plan());
         plan(5, restFor(release));
 
         assertThat(merchant.delete(release).code()).isEqualTo("EVENT_IS_HEIR");
@@ -529,8 +584,9 @@ class AllocationIT {
     private void timePasses(String interval) {
         jdbc.sql(
                         """
-                        update allocation
-                        set starts_at = starts_at - :by::interval, opened_at = opened_at - :by::interval,
+                        update sale
+                        set starts_at = starts_at - :by::interval, opens_at = opens_at - :by::interval,
+                            offered_at = offered_at - :by::interval,
                             ends_at = ends_at - :by::interval, due_at = due_at - :by::interval
                         where id = :id
                         """)

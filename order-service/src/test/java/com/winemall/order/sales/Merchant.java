@@ -29,7 +29,7 @@ final class Merchant implements AutoCloseable {
         warehouse.has(wine, 1_000);
     }
 
-    EventId created(EventPlanJson plan) {
+    EventId created(SalePlanJson plan) {
         var answer = admin.post("/api/events", plan.or(wine).json()).expect(201);
         assertThat(answer.text("status")).isEqualTo("SCHEDULED");
         var event = new EventId(UUID.fromString(answer.text("id")));
@@ -37,7 +37,7 @@ final class Merchant implements AutoCloseable {
         return event;
     }
 
-    EventId opened(EventPlanJson plan) {
+    EventId opened(SalePlanJson plan) {
         var event = created(plan);
         assertThat(command(event, "open").expect(200).text("status")).isEqualTo("OPEN");
         return event;
@@ -69,9 +69,9 @@ final class Merchant implements AutoCloseable {
         await().untilAsserted(() -> assertThat(view(event).text("status")).isEqualTo(status));
     }
 
-    /// @return its [EventStatus], which tells more than the status in answers
+    /// @return its [SaleStatus], which tells more than the status in answers
     String storedStatus(EventId event) {
-        return jdbc.sql("select status from sale_event where id = ?")
+        return jdbc.sql("select status from sale where id = ?")
                 .param(event.value())
                 .query(String.class)
                 .single();
@@ -87,16 +87,11 @@ final class Merchant implements AutoCloseable {
     public void close() {
         try (warehouse) {
             planned.forEach(event -> command(event, "close"));
-            for (var table : List.of("sale_event", "allocation")) {
-                jdbc.sql(
-                                """
-                                update %s set due_at = now() + interval '1 day'
-                                where status in ('SETTLED', 'GRANTING', 'RETURNING')
-                                  and due_at < now() + interval '1 minute'
-                                """
-                                        .formatted(table))
-                        .update();
-            }
+            jdbc.sql("""
+                            update sale set due_at = now() + interval '1 day'
+                            where status in ('SETTLED', 'RETURNING')
+                              and due_at < now() + interval '1 minute'
+                            """).update();
         }
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.order.sales;
 
-import static com.winemall.order.sales.EventPlanJson.plan;
+import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

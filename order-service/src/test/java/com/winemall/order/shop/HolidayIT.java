@@ -82,7 +82,7 @@ class HolidayIT {
     }
 
     @Test
-    void a_closure_begins_and_ends_by_itself() {
+    void a_holiday_begins_and_ends_by_itself() {
         var planned = close(tomorrow, tomorrow.plusSeconds(60));
         assertThat(planned.text("closed")).isEqualTo("false");
         assertThat(planned.time("/closure/from")).isEqualTo(tomorrow);
@@ -95,11 +95,11 @@ class HolidayIT {
     }
 
     @Test
-    void a_closure_that_another_instance_has_set_applies_here() {
+    void a_holiday_that_another_instance_has_set_applies_here() {
         jdbc.sql(
-                        "insert into shop_closure values (true, now(), now() + interval '1 day', '휴무', 'Away')")
+                        "update holiday_plan set closed_at = now(), open_at = now() + interval '1 day', message_ko = '휴무', message_en = 'Away'")
                 .update();
-        jdbc.sql("notify closure_changed, 'changed'").update();
+        jdbc.sql("notify holiday_changed, 'changed'").update();
 
         await().until(() -> shop.admin.get("/api/closure").at("/closed").asBoolean());
     }

@@ -106,7 +106,7 @@ class YearOfOrdersIT {
                 .until(() ->
                         YearOfOrders.exists(
                                 "orders",
-                                "sale_event where id = '%s' and status = 'CLOSED'"
+                                "sale where id = '%s' and status = 'CLOSED'"
                                         .formatted(release)));
         eventually()
                 .until(() ->

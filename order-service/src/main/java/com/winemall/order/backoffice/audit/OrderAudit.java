@@ -24,25 +24,17 @@ class OrderAudit {
                 """);
     }
 
-    /// What the audit of the whole shop compares with the stock. An allocation counts as OPEN while
-    /// it has its units.
+    /// What the audit of the whole shop compares with the stock. To the stock, a sale whose rest is
+/// kept for staff is like any other that has ended and still has its units.
     @Bean
     AuditFacts saleEvents() {
         return new AuditFacts(
                 "sale-events",
                 """
-                select id as event_id, product_id, status, quantity, available,
-                       allotments as requests
-                from sale_event
-                where id > :after
-                union all
-                select id, product_id,
-                       case when status in ('SCHEDULED', 'GRANTING', 'KEPT') then 'OPEN'
-                            else status end,
-                       quantity, null, requests
-                from allocation
-                where id > :after
-                order by event_id
+                select id as event_id, product_id, quantity, available, requests,
+                       case status when 'KEPT' then 'SETTLED' else status end as status
+                from sale where id > :after
+                order by id
                 limit :limit
                 """);
     }

@@ -56,32 +56,30 @@ class Participations {
                         """
                         select event.id, name, event.quantity, opens_at, ends_at,
                                status not in ('SCHEDULED', 'ALLOTTING', 'OPEN') as is_over,
-                               message as called_off, null::integer as share, false as declined,
+                               cancellation_message as called_off, null::integer as share, false as declined,
                                false as removed, coalesce(wish.quantity, 0) as wished,
                                coalesce(wish.granted, 0) as granted
-                        from sale_event event
-                        left join event_call_off on event_call_off.event_id = event.id
+                        from sale event
                         left join wish on wish.event_id = event.id and customer_id = :customer
-                        where event.id = any(:events::uuid[])
-                           or event.id in (select id
-                                           from sale_event
-                                           where opens_at <= :now and price is not null
+                        where kind = 'RELEASE' and event.id = any(:events::uuid[])
+                           or event.id in (select id from sale
+                                           where kind = 'RELEASE' and opens_at <= :now and price is not null
                                              and deleted_at is null
                                              and status not in ('SCHEDULED', 'ALLOTTING')
                                              and ends_at > :now::timestamptz - interval '30 days'
                                            order by opens_at desc
                                            limit 3)
                         union all
-                        select id, name, allocation.quantity, opened_at, ends_at,
-                               status not in ('OPEN', 'GRANTING'), null, share.quantity, declined,
+                        select id, name, allocation.quantity, offered_at, ends_at,
+                               status not in ('OPEN', 'CLOSING', 'SETTLED'), cancellation_message, share.quantity, declined,
                                removed, wished,
                                (select coalesce(sum(log.quantity), 0)::integer
                                 from allocation_log log
                                 where log.allocation_id = allocation.id and action = 'GRANTED'
                                   and log.customer_id = :customer)
-                        from allocation
+                        from sale as allocation
                         join allocation_share share on share.allocation_id = allocation.id
-                        where customer_id = :customer and opened_at is not null and deleted_at is null
+                        where customer_id = :customer and offered_at is not null and deleted_at is null
                         order by opens_at desc
                         limit :max
                         """)
@@ -143,7 +141,7 @@ class Participations {
                                ) as position,
                                null::timestamptz as last_sold_at
                         from place
-                        join sale_event on sale_event.id = pool_id
+                        join sale on sale.id = pool_id
                         where person = :customer and state in ('WAITING', 'LEFT')
                         union all
                         select event_id, decided_at, outcome, null,
@@ -154,7 +152,7 @@ class Participations {
                                 order by number desc
                                 limit 1)
                         from event_entry
-                        where event_id = any(array(select id from sale_event where deleted_at is null))
+                        where event_id = any(array(select id from sale where deleted_at is null))
                           and customer_id = :customer
                           and outcome in ('SOLD_OUT', 'ALREADY_ENTERED', 'INELIGIBLE',
                                           'EVENT_NOT_OPEN', 'EVENT_CLOSED')

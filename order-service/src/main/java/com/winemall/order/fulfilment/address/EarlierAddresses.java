@@ -1,81 +1,58 @@
 package com.winemall.order.fulfilment.address;
 
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Fulfilment;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Repository;
-import tools.jackson.databind.json.JsonMapper;
-
-/// The addresses in a customer's orders. There is no second copy to export or to delete.
-@Repository
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
+import org.springframework.transaction.annotation.Transactional;
+/// The addresses in a customer's orders. There is no second copy that would have to be exported or
+/// deleted.
+@Component
 class EarlierAddresses {
 
     private static final int MAX = 10;
 
-    private final JdbcClient jdbc;
+    private final Orders orders;
+    private final ForgottenAddresses forgotten;
 
-    EarlierAddresses(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+    EarlierAddresses(Orders orders, ForgottenAddresses forgotten) {
+        this.orders = orders;
+        this.forgotten = forgotten;
     }
 
-    /// Each once, the last one used first.
+    /// Returns each address once, beginning with the one that was used last.
     List<EarlierAddress> of(CustomerId customer) {
-        return jdbc.sql(
-                        """
-                        select id, address, delivery_note
-                        from (select distinct on (fulfilment -> 'address')
-                                     id, fulfilment -> 'address' as address, delivery_note
-                              from customer_order
-                              where customer_id = :customer
-                                and fulfilment ->> 'type' = 'DELIVERY'
-                                and not address_forgotten
-                              order by fulfilment -> 'address', id desc) as used
-                        order by id desc
-                        limit :max
-                        """)
-                .param("customer", customer.value())
-                .param("max", MAX)
-                .query((row, _) ->
-                        new EarlierAddress(
-                                new OrderId(row.getObject("id", UUID.class)),
-                                JsonMapper.shared()
-                                        .readValue(
-                                                row.getString("address"), Fulfilment.Address.class),
-                                row.getString("delivery_note")))
-                .list();
+        var hidden = forgotten.findByCustomerId(customer.value()).stream().map(ForgottenAddress::orderId).collect(Collectors.toSet());
+        Map<Fulfilment.Address, EarlierAddress> newest = new LinkedHashMap<>();
+        for (var delivery : orders.deliveriesOf(customer)) {
+            if (!hidden.contains(delivery.orderId())) {
+                newest.putIfAbsent(delivery.address(), new EarlierAddress(delivery.orderId(), delivery.address(), delivery.note()));
+            }
+        }
+        return newest.values().stream().limit(MAX).toList();
     }
 
-    /// The orders keep the address; no rule of theirs reads the mark.
+    /// Stops offering the address of this order. The orders themselves keep it.
     ///
     /// @return false if the customer has no such order with an address
+    @Transactional
     boolean forget(CustomerId customer, OrderId order) {
-        return jdbc.sql(
-                                """
-                                update customer_order
-                                set address_forgotten = true
-                                where id in (
-                                    select id
-                                    from customer_order
-                                    where customer_id = :customer
-                                      and fulfilment -> 'address' = (
-                                          select fulfilment -> 'address'
-                                          from customer_order
-                                          where id = :order and customer_id = :customer
-                                            and fulfilment ->> 'type' = 'DELIVERY')
-                                    order by id
-                                    for update)
-                                """)
-                        .param("customer", customer.value())
-                        .param("order", order.value())
-                        .update()
-                > 0;
+        var deliveries = orders.deliveriesOf(customer);
+        var named = deliveries.stream().filter(it -> it.orderId().equals(order)).findAny().orElse(null);
+        if (named == null) {
+            return false;
+        }
+        deliveries.stream().filter(it -> it.address().equals(named.address())).forEach(it -> forgotten.add(it.orderId().value(), customer.value()));
+        return true;
     }
 
-    /// @param id of the last order that has it
-    /// @param note to the courier, in that order
+    /// @param id of the last order that has this address
+    /// @param note for the courier, in that order
     record EarlierAddress(OrderId id, Fulfilment.Address address, @Nullable String note) {}
 }

@@ -184,6 +184,18 @@ public record LockedOrder(Order order, OrderBatch batch) {
         }
     }
 
+    /// Records the version of the terms that the customer was shown, unless the order has one.
+    public void acceptTerms(String version) {
+        if (order.checkout().termsVersion() == null) {
+            order.acceptTerms(version);
+        }
+    }
+
+    /// Deletes the address and all notes in the order of a deleted account.
+    public void erasePersonalData() {
+        order.erasePersonalData();
+    }
+
     /// The money goes back at once. The saga releases stock and coupon, and answers with
     /// [OrderCanceled].
     void end(Order.Cancellation why) {

@@ -18,206 +18,89 @@ import org.jspecify.annotations.Nullable;
 public final class Order {
 
     private final Placement placement;
-    private Bill bill;
-    private OrderStatus status;
-    private @Nullable CancelReason reason;
-    private @Nullable Integer position;
-    private @Nullable Instant paymentDueAt;
-    private @Nullable Cancellation cancellation;
-    private @Nullable Instant dueAt;
-    private long sagaVersion;
-    private long version;
-    private Instant updatedAt;
-    private @Nullable Fulfilment fulfilment;
-    private @Nullable Shipment shipment;
-    private List<String> withdrawnNumbers = List.of();
-    private @Nullable Pickup pickup;
-    private @Nullable Instant receivedAt;
-    private @Nullable FulfilmentHold hold;
-    private @Nullable Instant addressChangedAt;
-    private @Nullable Instant packedAt;
-    private boolean refunded;
-
+    private final OrderState state;
     private final OrderStatus statusBefore;
     private boolean changed;
     private boolean visiblyChanged;
 
-    /// An order as it was stored.
-    public Order(Placement placement, Bill bill, Progress progress, Handover handover) {
-        this(placement, bill, progress.status, progress.version, progress.updatedAt);
-        reason = progress.reason;
-        position = progress.position;
-        paymentDueAt = progress.paymentDueAt;
-        cancellation = progress.cancellation;
-        dueAt = progress.dueAt;
-        sagaVersion = progress.sagaVersion;
-        fulfilment = handover.fulfilment;
-        shipment = handover.shipment;
-        withdrawnNumbers = handover.withdrawnNumbers;
-        pickup = handover.pickup;
-        receivedAt = handover.receivedAt;
-        hold = handover.hold;
-        addressChangedAt = handover.addressChangedAt;
-        packedAt = handover.packedAt;
-        refunded = handover.refunded;
-    }
-
-    private Order(
-            Placement placement, Bill bill, OrderStatus status, long version, Instant updatedAt) {
-        this.placement = placement;
-        this.bill = bill;
-        this.status = status;
-        this.statusBefore = status;
-        this.version = version;
-        this.updatedAt = updatedAt;
-    }
-
-    /// This order as it would be read after it was stored, without the marks of its changes.
-    public Order asStored() {
-        return new Order(
-                placement,
-                bill,
-                new Progress(
-                        status,
-                        reason,
-                        position,
-                        paymentDueAt,
-                        cancellation,
-                        dueAt,
-                        sagaVersion,
-                        version,
-                        updatedAt),
-                new Handover(
-                        fulfilment,
-                        shipment,
-                        withdrawnNumbers,
-                        pickup,
-                        receivedAt,
-                        hold,
-                        addressChangedAt,
-                        packedAt,
-                        refunded));
-    }
-
-    /// A new order, of a customer's checkout.
-    public static Order placed(
-            OrderId id,
-            CustomerId customer,
-            List<LineItem> lines,
-            WhenOutOfStock whenOutOfStock,
-            Checkout checkout,
-            @Nullable Fulfilment fulfilment,
-            OrderTimes times,
-            Instant now) {
-        var waitUntil = now.plus(times.waitMax());
-        var order =
-                pending(
-                        new Placement(
-                                id, customer, whenOutOfStock, null, checkout, now, waitUntil, null),
-                        lines,
-                        times);
-        order.fulfilment = fulfilment;
-        return order;
-    }
-
-    /// A new order, of an admission to a sale event.
-    public static Order admitted(
-            OrderId id,
-            CustomerId customer,
-            LineItem line,
-            WhenOutOfStock whenOutOfStock,
-            EventId event,
-            OrderTimes times,
-            Instant now) {
-        var waitUntil = now.plus(times.waitMax());
-        return pending(
-                new Placement(
-                        id, customer, whenOutOfStock, event, Checkout.NONE, now, waitUntil, null),
-                List.of(line),
-                times);
-    }
-
-    /// This new order with its sale event's time to pay, which applies if it [#isPlacedLater].
+    /// Restores an order as it was stored.
     ///
-    /// @param window null for the shop's
-    public Order payableWithin(@Nullable Duration window) {
-        var order =
-                new Order(
-                        new Placement(
-                                id(),
-                                customerId(),
-                                whenOutOfStock(),
-                                eventId(),
-                                checkout(),
-                                placedAt(),
-                                waitUntil(),
-                                window),
-                        bill,
-                        status,
-                        version,
-                        updatedAt);
-        order.dueAt = dueAt;
-        order.fulfilment = fulfilment;
+    /// @param state belongs to this order from now on
+    public Order(Placement placement, OrderState state) {
+        this.placement = placement;
+        this.state = state;
+        this.statusBefore = state.status;
+    }
+
+    /// Creates the order of a checkout, which the customer or a member of staff has filled in.
+    public static Order placed(OrderId id, CustomerId customer, List<LineItem> lines, WhenOutOfStock whenOutOfStock, Checkout checkout, @Nullable Fulfilment fulfilment, OrderTimes times, Instant now) {
+        var origin = checkout.placedBy() == null ? OrderOrigin.CHECKOUT : OrderOrigin.STAFF;
+        var order = pending(new Placement(id, customer, new Terms(origin, whenOutOfStock, null, null), now, now.plus(times.waitMax())), lines, checkout, times);
+        order.state.fulfilment = fulfilment;
         return order;
     }
 
-    private static Order pending(Placement placement, List<LineItem> lines, OrderTimes times) {
-        var order =
-                new Order(
-                        placement, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, placement.at);
-        order.dueAt = placement.at.plus(times.outcomeTimeout());
-        return order;
+    /// Creates an order that a limited sale places for a customer.
+    public static Order ofSale(OrderId id, CustomerId customer, LineItem line, Terms terms, OrderTimes times, Instant now) {
+        var placement = new Placement(id, customer, terms, now, now.plus(times.waitMax()));
+        return pending(placement, List.of(line), Checkout.NONE, times);
+    }
+
+    private static Order pending(Placement placement, List<LineItem> lines, Checkout checkout, OrderTimes times) {
+        var state = new OrderState(checkout, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, placement.at);
+        state.dueAt = placement.at.plus(times.outcomeTimeout());
+        return new Order(placement, state);
     }
 
     // The saga's outcomes.
 
     /// The customer does not see this, so the version stays.
     void outcomeApplied(long outcomeVersion) {
-        sagaVersion = outcomeVersion;
+        state.sagaVersion = outcomeVersion;
         changed = true;
     }
 
     /// The customer does not see this, so the version stays.
     void setDueAt(@Nullable Instant next) {
-        dueAt = next;
+        state.dueAt = next;
         changed = true;
     }
 
     void queue(int place, Instant askAgainAt, Instant now) {
-        position = place;
+        state.position = place;
         move(OrderStatus.RESERVED, askAgainAt, now);
     }
 
     /// The stock is reserved, which ends a wait in the queue.
     void price(Bill priced, Instant now) {
-        position = null;
+        state.position = null;
         setBill(priced, now);
     }
 
     /// Part of the change that [#price] has begun.
     void openForPayment(Instant deadline) {
-        status = OrderStatus.NOTPAYED;
-        paymentDueAt = deadline;
-        dueAt = deadline;
+        state.status = OrderStatus.NOTPAYED;
+        state.paymentDueAt = deadline;
+        state.dueAt = deadline;
     }
 
     void requestCancellation(Cancellation wanted, Instant askAgainAt, Instant now) {
-        cancellation = wanted;
-        move(status, askAgainAt, now);
+        state.cancellation = wanted;
+        move(state.status, askAgainAt, now);
     }
 
     /// Part of the change that ends the order.
     void keepWordsOf(Cancellation why) {
         if (why.reason() == CancelReason.OPERATOR
                 && (why.note() != null || why.message() != null)) {
-            cancellation = why;
+            state.cancellation = why;
         }
     }
 
     /// @param askAgainAt null if the saga has ended
     void end(CancelReason why, @Nullable Instant askAgainAt, Instant now) {
-        reason = why;
-        position = null;
+        state.reason = why;
+        state.position = null;
         move(OrderStatus.endedBy(why), askAgainAt, now);
     }
 
@@ -226,10 +109,10 @@ public final class Order {
     /// Other instances and pages are not told: the provider's answer follows within moments.
     void startPaying(Instant now) {
         require(OrderStatus.NOTPAYED);
-        status = OrderStatus.PAYING;
-        dueAt = null;
-        version++;
-        updatedAt = now;
+        state.status = OrderStatus.PAYING;
+        state.dueAt = null;
+        state.version++;
+        state.updatedAt = now;
         changed = true;
     }
 
@@ -240,109 +123,124 @@ public final class Order {
 
     void reopenForPayment(Instant now) {
         require(OrderStatus.PAYING);
-        move(OrderStatus.NOTPAYED, paymentDueAt, now);
+        move(OrderStatus.NOTPAYED, state.paymentDueAt, now);
     }
 
     void markPaid(boolean byTestPayment, Instant now) {
         require(OrderStatus.PAYING);
-        hold = byTestPayment ? FulfilmentHold.TEST_PAYMENT : hold;
+        state.hold = byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.hold;
         move(OrderStatus.PREPARING, null, now);
     }
 
     /// Also applies to a payment in progress, in case it fails.
     void extend(Instant deadline, Instant now) {
-        paymentDueAt = deadline;
-        move(status, status == OrderStatus.NOTPAYED ? deadline : dueAt, now);
+        state.paymentDueAt = deadline;
+        move(state.status, state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt, now);
     }
 
     /// A test order stays on hold.
     ///
     /// @param why null if no dispute is open or lost
     void setHold(@Nullable FulfilmentHold why, Instant now) {
-        hold = hold == FulfilmentHold.TEST_PAYMENT ? hold : why;
+        state.hold = state.hold == FulfilmentHold.TEST_PAYMENT ? state.hold : why;
         nextVersion(now);
     }
 
     void setBill(Bill next, Instant now) {
-        bill = next;
+        state.bill = next;
         nextVersion(now);
     }
 
     // The way to the customer.
 
     void choose(Fulfilment wanted, long deliveryCost, Instant now) {
-        fulfilment = wanted;
-        setBill(new Bill(bill.lines(), bill.subtotal(), bill.discount(), deliveryCost), now);
+        state.fulfilment = wanted;
+        setBill(new Bill(state.bill.lines(), state.bill.subtotal(), state.bill.discount(), deliveryCost), now);
     }
 
     void changeAddress(Fulfilment wanted, Instant now) {
-        fulfilment = wanted;
-        addressChangedAt = status == OrderStatus.PREPARING ? now : addressChangedAt;
+        state.fulfilment = wanted;
+        state.addressChangedAt = state.status == OrderStatus.PREPARING ? now : state.addressChangedAt;
         nextVersion(now);
     }
 
     void setPacked(boolean isPacked, Instant now) {
-        packedAt = isPacked ? now : null;
+        state.packedAt = isPacked ? now : null;
         nextVersion(now);
     }
 
     /// Part of the change of its bill.
     void markRefunded() {
-        refunded = true;
+        state.refunded = true;
     }
 
     void ship(Shipment by, Instant now) {
-        shipment = by;
+        state.shipment = by;
         move(OrderStatus.SHIPPING, null, now);
     }
 
     void withdrawShipment(Instant now) {
-        var numbers = Objects.requireNonNull(shipment).trackingNumbers();
-        withdrawnNumbers =
-                Stream.concat(withdrawnNumbers.stream(), numbers.stream()).distinct().toList();
-        shipment = null;
+        var numbers = Objects.requireNonNull(state.shipment).trackingNumbers();
+        state.withdrawnNumbers =
+                Stream.concat(state.withdrawnNumbers.stream(), numbers.stream()).distinct().toList();
+        state.shipment = null;
         move(OrderStatus.PREPARING, null, now);
     }
 
     void deliver(Instant now) {
-        receivedAt = now;
+        state.receivedAt = now;
         move(OrderStatus.DELIVERED, null, now);
     }
 
     void makeReady(Pickup waiting, Instant now) {
-        pickup = waiting;
+        state.pickup = waiting;
         move(OrderStatus.READY, waiting.collectBy(), now);
     }
 
     /// The customer does not see this, so the version stays.
     void setPickup(Pickup next) {
-        pickup = next;
+        state.pickup = next;
         changed = true;
     }
 
     void collect(Pickup ended, Instant now) {
-        pickup = ended;
-        receivedAt = now;
+        state.pickup = ended;
+        state.receivedAt = now;
         move(OrderStatus.COLLECTED, null, now);
     }
 
+    /// The customer does not see this, so the version stays.
+    void acceptTerms(String termsVersion) {
+        var was = state.checkout;
+        state.checkout = new Checkout(was.couponCode(), termsVersion, was.traceparent(), was.placedBy());
+        changed = true;
+    }
+
+    /// The customer has no account to see this with, so the version stays.
+    void erasePersonalData() {
+        var was = state.cancellation;
+        state.cancellation = was == null ? null : new Cancellation(was.reason(), null);
+        state.fulfilment = null;
+        changed = true;
+    }
+
     private void move(OrderStatus to, @Nullable Instant due, Instant now) {
-        status = to;
-        dueAt = due;
+        state.status = to;
+        state.dueAt = due;
         nextVersion(now);
     }
 
     /// Waiting requests and open pages are notified of each version.
     void nextVersion(Instant now) {
-        version++;
-        updatedAt = now;
+        state.version++;
+        state.updatedAt = now;
         changed = true;
         visiblyChanged = true;
     }
 
     private void require(OrderStatus expected) {
-        if (status != expected) {
-            throw new IllegalStateException(id() + " is " + status + ", not " + expected);
+        if (state.status != expected) {
+            throw new IllegalStateException(id() + " is " + state.status + ", not " + expected);
         }
     }
 
@@ -359,40 +257,29 @@ public final class Order {
         return statusBefore;
     }
 
-    /// Whether the customer may be away: the order is placed when a wait in the queue of a sale
-    /// event is over, when a wish is granted, or by staff.
-    boolean isPlacedLater() {
-        return checkout().placedBy() != null
-                || isGrantedWish()
-                || (eventId() != null && whenOutOfStock() == WhenOutOfStock.RESERVE);
-    }
-
-    /// Whether this order grants a wish, and the saga is still deciding. Only such an order has a
-    /// price before.
-    public boolean isGrantedWish() {
-        return paymentDueAt == null
-                && cancellation == null
-                && lines().stream().anyMatch(line -> line.unitPrice() > 0);
+    /// Returns whether the saga refused the order, so that the customer was never asked to pay it.
+    public boolean wasRefused() {
+        return state.status.isEnded() && state.paymentDueAt == null && state.cancellation == null;
     }
 
     public boolean awaitsPayment() {
-        return status == OrderStatus.NOTPAYED || status == OrderStatus.PAYING;
+        return state.status == OrderStatus.NOTPAYED || state.status == OrderStatus.PAYING;
     }
 
     /// Whether it awaits a payment, and the deadline has passed.
     boolean isOverdue(Instant now) {
-        return awaitsPayment() && !now.isBefore(Objects.requireNonNull(paymentDueAt));
+        return awaitsPayment() && !now.isBefore(Objects.requireNonNull(state.paymentDueAt));
     }
 
     /// Whether it has left the shop, and all its bottles or all its money were refunded since.
     public boolean isRefunded() {
-        return refunded || (status.hasLeft() && units() == 0);
+        return state.refunded || (state.status.hasLeft() && units() == 0);
     }
 
     /// Once it is packed, only staff cancel it: they have to take it out of the parcel.
     boolean needsStaffFor(Cancellation wanted) {
-        return status == OrderStatus.PREPARING
-                && packedAt != null
+        return state.status == OrderStatus.PREPARING
+                && state.packedAt != null
                 && wanted.reason() == CancelReason.CUSTOMER_REQUEST;
     }
 
@@ -425,15 +312,19 @@ public final class Order {
     }
 
     public WhenOutOfStock whenOutOfStock() {
-        return placement.whenOutOfStock;
+        return placement.terms.whenOutOfStock;
+}
+
+public OrderOrigin origin() {
+return placement.terms.origin;
     }
 
     public @Nullable EventId eventId() {
-        return placement.eventId;
+        return placement.terms.eventId;
     }
 
     public Checkout checkout() {
-        return placement.checkout;
+        return state.checkout;
     }
 
     public Instant placedAt() {
@@ -445,103 +336,100 @@ public final class Order {
     }
 
     public @Nullable Duration reservationWindow() {
-        return placement.reservationWindow;
+        return placement.terms.reservationWindow;
     }
 
     public Bill bill() {
-        return bill;
+        return state.bill;
     }
 
     public List<LineItem> lines() {
-        return bill.lines();
+        return state.bill.lines();
     }
 
     public long total() {
-        return bill.total();
+        return state.bill.total();
     }
 
     public OrderStatus status() {
-        return status;
+        return state.status;
     }
 
     public @Nullable CancelReason reason() {
-        return reason;
+        return state.reason;
     }
 
     public @Nullable Integer position() {
-        return position;
+        return state.position;
     }
 
     public @Nullable Instant paymentDueAt() {
-        return paymentDueAt;
+        return state.paymentDueAt;
     }
 
     public @Nullable Cancellation cancellation() {
-        return cancellation;
+        return state.cancellation;
     }
 
     public @Nullable Instant dueAt() {
-        return dueAt;
+        return state.dueAt;
     }
 
     public long sagaVersion() {
-        return sagaVersion;
+        return state.sagaVersion;
     }
 
     public long version() {
-        return version;
+        return state.version;
     }
 
     public Instant updatedAt() {
-        return updatedAt;
+        return state.updatedAt;
     }
 
     public @Nullable Fulfilment fulfilment() {
-        return fulfilment;
+        return state.fulfilment;
     }
 
     public @Nullable Shipment shipment() {
-        return shipment;
+        return state.shipment;
     }
 
     /// The tracking numbers of all shipments that were withdrawn.
     public List<String> withdrawnNumbers() {
-        return withdrawnNumbers;
+        return state.withdrawnNumbers;
     }
 
     public @Nullable Pickup pickup() {
-        return pickup;
+        return state.pickup;
     }
 
     public @Nullable Instant receivedAt() {
-        return receivedAt;
+        return state.receivedAt;
     }
 
     public @Nullable FulfilmentHold hold() {
-        return hold;
+        return state.hold;
     }
 
     public @Nullable Instant addressChangedAt() {
-        return addressChangedAt;
+        return state.addressChangedAt;
     }
 
     public @Nullable Instant packedAt() {
-        return packedAt;
+        return state.packedAt;
     }
 
-    /// What never changes.
+    /// The part of an order that never changes.
     ///
     /// @param waitUntil when the order leaves the queue for stock at the latest
-    /// @param reservationWindow time to pay if the customer may be away; absent for the shop's
-    public record Placement(
-            OrderId id,
-            CustomerId customerId,
-            WhenOutOfStock whenOutOfStock,
-            @Nullable EventId eventId,
-            Checkout checkout,
-            Instant at,
-            Instant waitUntil,
-            @Nullable Duration reservationWindow) {}
+    public record Placement(OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {}
+
+    /// Where an order comes from, and how it gets its stock.
+    ///
+    /// @param eventId the sale from whose allotment the order draws; absent if it draws from the stock
+    /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's default
+    public record Terms(OrderOrigin origin, WhenOutOfStock whenOutOfStock, @Nullable EventId eventId, @Nullable Duration reservationWindow) {}
 
     /// @param termsVersion of the merchant's terms that the customer was shown
     /// @param traceparent of the sampled trace in which the order was placed
@@ -558,40 +446,7 @@ public final class Order {
     /// A member of staff, with the name at that time.
     public record Staff(CustomerId id, String name) {}
 
-    /// @param position in the queue for stock, from 1
-    /// @param cancellation requested while the saga was deciding, or with the words of staff
-    /// @param dueAt when [LockedOrder#handleDue] is next; kept by an ended order until the saga has
-    ///   ended, too
-    /// @param sagaVersion of the last outcome applied
-    /// @param version grows with every change that the customer sees
-    public record Progress(
-            OrderStatus status,
-            @Nullable CancelReason reason,
-            @Nullable Integer position,
-            @Nullable Instant paymentDueAt,
-            @Nullable Cancellation cancellation,
-            @Nullable Instant dueAt,
-            long sagaVersion,
-            long version,
-            Instant updatedAt) {}
-
-    /// @param fulfilment absent if staff may hand the order over or ship it
-    /// @param pickup absent until it was ready in a store
-    /// @param receivedAt when it was delivered or collected
-    /// @param hold absent if nothing keeps it from being sent
-    /// @param addressChangedAt absent if it has the address with which it was paid
-    /// @param packedAt from then on its address is final
-    /// @param refunded whether all its money was refunded after it had left the shop
-    public record Handover(
-            @Nullable Fulfilment fulfilment,
-            @Nullable Shipment shipment,
-            List<String> withdrawnNumbers,
-            @Nullable Pickup pickup,
-            @Nullable Instant receivedAt,
-            @Nullable FulfilmentHold hold,
-            @Nullable Instant addressChangedAt,
-            @Nullable Instant packedAt,
-            boolean refunded) {}
+    
 
     /// @param note only staff read it
     /// @param message what staff wrote for the customer

@@ -35,7 +35,7 @@ final class OrderEvents {
                 order.checkout().couponCode(),
                 order.whenOutOfStock(),
                 order.eventId(),
-                order.isPlacedLater() ? reservationWindow : times.paymentWindow(),
+                order.origin().isUnattended() ? reservationWindow : times.paymentWindow(),
                 reservationWindow,
                 order.waitUntil(),
                 order.placedAt(),

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.leaving;
 
+import java.util.Set;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -41,6 +42,21 @@ class FormerCustomers extends BatchListener<UserEvent> {
             where (status in ('PENDING', 'RESERVED', 'NOTPAYED', 'READY')
                    or status = 'PREPARING' and fulfilment ->> 'type' is distinct from 'DELIVERY')
             """;
+
+    private static final String WITH_PERSONAL_DATA =
+            """
+            select customer_order.id
+            from former_customer
+            join customer_order using (customer_id)
+            left join payment on payment.order_id = customer_order.id
+            where (fulfilment ->> 'type' = 'DELIVERY' or delivery_note is not null
+                   or cancel_note is not null or cancel_message is not null)
+              and (customer_order.updated_at < :before
+                   or customer_order.status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
+                      and payment.captured_at is null)
+            limit :max
+            """;
+    private static final int ERASED_AT_ONCE = 500;
 
     private final JdbcClient jdbc;
     private final OrderBatches batches;
@@ -99,35 +115,25 @@ class FormerCustomers extends BatchListener<UserEvent> {
     }
 
     private void cancel(JdbcClient.StatementSpec orders) {
-        var open = orders.query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
-        batches.changeAll(open, batch -> batch.all().forEach(LockedOrder::customerLeft));
+        batches.changeAll(ids(orders), batch -> batch.all().forEach(LockedOrder::customerLeft));
+    }
+
+    private static Set<OrderId> ids(JdbcClient.StatementSpec orders) {
+        return orders.query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
     }
 
     @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     void deletePersonalData() {
-        int changed =
-                jdbc.sql(
-                                """
-                                update customer_order
-                                set fulfilment = null, delivery_note = null, cancel_note = null,
-                                    cancel_message = null
-                                where id in (
-                                    select customer_order.id
-                                    from former_customer
-                                    join customer_order using (customer_id)
-                                    left join payment on payment.order_id = customer_order.id
-                                    where (fulfilment ->> 'type' = 'DELIVERY'
-                                           or delivery_note is not null
-                                           or cancel_note is not null
-                                           or cancel_message is not null)
-                                      and (customer_order.updated_at < :before
-                                           or customer_order.status in
-                                                  ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
-                                              and payment.captured_at is null)
-                                    for update of customer_order skip locked)
-                                """)
-                        .param("before", utc(clock.instant().minus(retention.contracts())))
-                        .update();
+        var before = utc(clock.instant().minus(retention.contracts()));
+        Set<OrderId> due;
+        do {
+            due = ids(jdbc.sql(WITH_PERSONAL_DATA).param("before", before).param("max", ERASED_AT_ONCE));
+            batches.changeAll(due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
+            logErased(due.size());
+        } while (due.size() == ERASED_AT_ONCE);
+    }
+
+    private static void logErased(int changed) {
         if (changed > 0) {
             log.atInfo()
                     .addKeyValue("orders", changed)

@@ -1,5 +1,9 @@
 package com.winemall.order.orders.persistence;
 
+import java.util.Objects;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import java.util.UUID;
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -28,7 +32,9 @@ class JdbcOrders implements Orders {
     private static final String UPDATE_WITH_PAYMENTS =
             "with orders as (" + UPDATE + ") " + PaymentRows.TABLE.upsert();
 
-    private final JdbcClient jdbc;
+    private static final RowMapper<CurrentStatus> CURRENT_STATUS = new SimplePropertyRowMapper<>(CurrentStatus.class);
+
+private final JdbcClient jdbc;
 
     JdbcOrders(JdbcClient jdbc) {
         this.jdbc = jdbc;
@@ -101,16 +107,42 @@ class JdbcOrders implements Orders {
     }
 
     @Override
-    public void rememberTerms(OrderId id, String version) {
-        jdbc.sql(
-                        """
-                        update customer_order
-                        set terms_version = :version
-                        where id = :id and terms_version is null
+    public List<Delivery> deliveriesOf(CustomerId customer) {
+        return jdbc.sql("""
+                        select id, fulfilment, delivery_note from customer_order
+                        where customer_id = :customer and fulfilment ->> 'type' = 'DELIVERY'
+                        order by id desc
                         """)
-                .param("id", id.value())
-                .param("version", version)
-                .update();
+                .param("customer", customer.value())
+                .query((row, _) -> {
+                    var wanted = Objects.requireNonNull(OrderRows.fulfilment(row));
+                    return new Delivery(new OrderId(row.getObject("id", UUID.class)), Objects.requireNonNull(wanted.address()), wanted.note());
+                })
+                .list();
+    }
+
+    @Override
+    public List<CurrentStatus> currentStatuses(Collection<CustomerId> customers, Instant since, int max) {
+        return jdbc.sql("""
+                        select %1$s
+                        from unnest(:customers::uuid[]) as wanted (customer)
+                        cross join lateral (
+                            select %1$s
+                            from customer_order
+                            where customer_id = customer
+                              and (status not in ('DELIVERED', 'COLLECTED', 'STOCK_OUT',
+                                                  'TIMEOUT', 'CANCELLED')
+                                   or updated_at > :since)
+                            order by id desc
+                            limit :each
+                        ) as shown
+                        order by id
+                        """.formatted("id, customer_id, status, reason, position::bigint, version, updated_at"))
+                .param("customers", texts(customers, CustomerId::value))
+                .param("since", utc(since))
+                .param("each", max)
+                .query(CURRENT_STATUS)
+                .list();
     }
 
     @Override

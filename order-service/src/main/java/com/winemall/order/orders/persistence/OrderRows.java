@@ -1,5 +1,9 @@
 package com.winemall.order.orders.persistence;
 
+import java.util.stream.Collectors;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.OrderState;
+import java.util.stream.Stream;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.SqlTable.column;
@@ -35,19 +39,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// Orders as rows of `customer_order`.
 final class OrderRows {
 
-    /// `select *` would fail when a newer version adds a column during a rolling update.
-    static final String SELECT =
-            """
-            select placed_by, placed_by_name, id, customer_id, status, reason, lines,
-                   coupon_code, when_out_of_stock, subtotal, discount, delivery_cost,
-                   payment_due_at, position, event_id, wait_until, cancel_reason, cancel_note,
-                   carrier, tracking_number, due_at, saga_version, version, placed_at,
-                   updated_at, traceparent, fulfilment, pickup, terms_version, received_at,
-                   hold, reservation_seconds, delivery_note, address_changed_at, packed_at,
-                   parcels, refunded, cancel_message, withdrawn_numbers
-            from customer_order
-            """;
-
     /// Lines of older orders lack the newer fields.
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -73,7 +64,8 @@ final class OrderRows {
                                     "placed_by_name",
                                     "text",
                                     it -> convert(it.checkout().placedBy(), Order.Staff::name)),
-                            column("event_id", "uuid", Order::eventId),
+                            column("origin", "text", Order::origin),
+column("event_id", "uuid", Order::eventId),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
                                     "reservation_seconds",
@@ -142,10 +134,15 @@ final class OrderRows {
                             column("pickup", "jsonb", it -> json(it.pickup())),
                             column("received_at", "timestamptz", Order::receivedAt),
                             column("hold", "text", Order::hold),
+column("terms_version", "text", it -> it.checkout().termsVersion()),
                             column("due_at", "timestamptz", Order::dueAt),
                             column("saga_version", "bigint", Order::sagaVersion),
                             column("version", "bigint", Order::version),
                             column("updated_at", "timestamptz", Order::updatedAt)));
+
+    /// Names all columns that are written. `select *` would fail when a newer version adds a column
+    /// during a rolling update.
+    static final String SELECT = Stream.of(PLACED, CHANGED).flatMap(table -> Stream.of(table.names().split(", "))).distinct().collect(Collectors.joining(", ", "select ", " from customer_order\n"));
 
     private OrderRows() {}
 
@@ -156,23 +153,35 @@ final class OrderRows {
                         row.getLong("subtotal"),
                         row.getLong("discount"),
                         row.getLong("delivery_cost"));
-        return new Order(placement(row), bill, progress(row), handover(row));
+        var checkout = new Order.Checkout(convert(row.getString("coupon_code"), CouponCode::new), row.getString("terms_version"), row.getString("traceparent"), placedBy(row));
+        var state = new OrderState(checkout, bill, OrderStatus.valueOf(row.getString("status")), row.getLong("version"), instant(row, "updated_at"));
+        state.reason = convert(row.getString("reason"), CancelReason::valueOf);
+        state.position = row.getObject("position", Integer.class);
+        state.paymentDueAt = instantOrNull(row, "payment_due_at");
+        state.cancellation = cancellation(row);
+        state.dueAt = instantOrNull(row, "due_at");
+        state.sagaVersion = row.getLong("saga_version");
+        state.fulfilment = fulfilment(row);
+        state.shipment = shipment(row);
+        state.withdrawnNumbers = withdrawnNumbers(row);
+        state.pickup = convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class));
+        state.receivedAt = instantOrNull(row, "received_at");
+        state.hold = convert(row.getString("hold"), FulfilmentHold::valueOf);
+        state.addressChangedAt = instantOrNull(row, "address_changed_at");
+        state.packedAt = instantOrNull(row, "packed_at");
+        state.refunded = row.getBoolean("refunded");
+        return new Order(placement(row), state);
     }
 
     private static Order.Placement placement(ResultSet row) throws SQLException {
         return new Order.Placement(
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
-                WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
+                new Order.Terms(OrderOrigin.valueOf(row.getString("origin")), WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
                 convert(row.getObject("event_id", UUID.class), EventId::new),
-                new Order.Checkout(
-                        convert(row.getString("coupon_code"), CouponCode::new),
-                        row.getString("terms_version"),
-                        row.getString("traceparent"),
-                        placedBy(row)),
+                convert(row.getObject("reservation_seconds", Long.class), Duration::ofSeconds)),
                 instant(row, "placed_at"),
-                instant(row, "wait_until"),
-                convert(row.getObject("reservation_seconds", Long.class), Duration::ofSeconds));
+                instant(row, "wait_until"));
     }
 
     private static Order.@Nullable Staff placedBy(ResultSet row) throws SQLException {
@@ -182,40 +191,19 @@ final class OrderRows {
                 : new Order.Staff(new CustomerId(id), row.getString("placed_by_name"));
     }
 
-    private static Order.Progress progress(ResultSet row) throws SQLException {
-        var cancelReason = convert(row.getString("cancel_reason"), CancelReason::valueOf);
-        return new Order.Progress(
-                OrderStatus.valueOf(row.getString("status")),
-                convert(row.getString("reason"), CancelReason::valueOf),
-                row.getObject("position", Integer.class),
-                instantOrNull(row, "payment_due_at"),
-                cancelReason == null
-                        ? null
-                        : new Cancellation(
-                                cancelReason,
-                                row.getString("cancel_note"),
-                                row.getString("cancel_message")),
-                instantOrNull(row, "due_at"),
-                row.getLong("saga_version"),
-                row.getLong("version"),
-                instant(row, "updated_at"));
+    private static @Nullable Cancellation cancellation(ResultSet row) throws SQLException {
+        var reason = convert(row.getString("cancel_reason"), CancelReason::valueOf);
+        return reason == null ? null : new Cancellation(reason, row.getString("cancel_note"), row.getString("cancel_message"));
     }
 
-    private static Order.Handover handover(ResultSet row) throws SQLException {
+    static @Nullable Fulfilment fulfilment(ResultSet row) throws SQLException {
         var note = row.getString("delivery_note");
-        var withdrawn = row.getString("withdrawn_numbers");
-        return new Order.Handover(
-                convert(
-                        row.getString("fulfilment"),
-                        it -> JSON.readValue(it, Fulfilment.class).withNote(note)),
-                shipment(row),
-                withdrawn == null ? List.of() : List.of(JSON.readValue(withdrawn, String[].class)),
-                convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class)),
-                instantOrNull(row, "received_at"),
-                convert(row.getString("hold"), FulfilmentHold::valueOf),
-                instantOrNull(row, "address_changed_at"),
-                instantOrNull(row, "packed_at"),
-                row.getBoolean("refunded"));
+        return convert(row.getString("fulfilment"), it -> JSON.readValue(it, Fulfilment.class).withNote(note));
+    }
+
+    private static List<String> withdrawnNumbers(ResultSet row) throws SQLException {
+        var numbers = row.getString("withdrawn_numbers");
+        return numbers == null ? List.of() : List.of(JSON.readValue(numbers, String[].class));
     }
 
     /// The version before corrects a shipment without its `parcels`, which are then outdated.

@@ -54,7 +54,7 @@ public interface OrderProblem {
                             "A customer can reserve %d bottles of a wine, and you have reserved %d"
                                     .formatted(max, reserved),
                             Map.of("max", max, "reserved", reserved));
-            case PlaceOrder.Outcome.Closed(var closure) -> closure.refusal();
+            case PlaceOrder.Outcome.Closed(var holiday) -> holiday.refusal();
             case PlaceOrder.Outcome.InProgress _ -> Idempotency.inProgress();
             case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
                     new ProblemException(

@@ -1,5 +1,7 @@
 package com.winemall.order.payments.web;
 
+import com.winemall.order.orders.OrderBatches;
+import java.util.Set;
 import static com.winemall.order.orders.web.OrderProblem.refused;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -46,13 +48,15 @@ class PaymentController {
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
     private final Orders orders;
+private final OrderBatches batches;
     private final PayerListener payers;
 
     PaymentController(
-            PayOrderHandler paying, PaymentProvider provider, Orders orders, PayerListener payers) {
+            PayOrderHandler paying, PaymentProvider provider, Orders orders, OrderBatches batches, PayerListener payers) {
         this.paying = paying;
         this.provider = provider;
         this.orders = orders;
+this.batches = batches;
         this.payers = payers;
     }
 
@@ -75,8 +79,9 @@ class PaymentController {
                     throw problem(refusal);
                 });
         payers.paying(order, caller.mailbox());
-        if (body != null && body.termsVersion() != null) {
-            orders.rememberTerms(order.id(), body.termsVersion());
+        if (body != null && body.termsVersion() != null && order.checkout().termsVersion() == null) {
+var terms = body.termsVersion();
+batches.changeAll(Set.of(order.id()), batch -> batch.get(order.id()).acceptTerms(terms));
         }
         var charge = new Charge(order.id(), order.total(), 1, null);
         return switch (provider.begin(charge, pageOf(order, request))) {

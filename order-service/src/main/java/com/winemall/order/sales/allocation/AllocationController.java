@@ -1,5 +1,16 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.order.sales.web.KnownSales;
+import org.jspecify.annotations.Nullable;
+import com.winemall.order.sales.RunSaleHandler;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.web.AllocationStatus;
+import com.winemall.order.sales.Allocations;
+import com.winemall.order.sales.core.Leftover;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
@@ -27,12 +38,18 @@ import org.springframework.web.bind.annotation.RestController;
 class AllocationController {
 
     private final Allocations allocations;
-    private final AllocationRequests requests;
+    private final Sales sales;
+    private final KnownSales known;
+    private final RunSaleHandler running;
+    private final SaleViews views;
     private final Clock clock;
 
-    AllocationController(Allocations allocations, AllocationRequests requests, Clock clock) {
+    AllocationController(Allocations allocations, Sales sales, KnownSales known, RunSaleHandler running, SaleViews views, Clock clock) {
         this.allocations = allocations;
-        this.requests = requests;
+        this.sales = sales;
+        this.known = known;
+        this.running = running;
+        this.views = views;
         this.clock = clock;
     }
 
@@ -41,12 +58,12 @@ class AllocationController {
     @GetMapping("/me")
     List<OwnAllocation> mine(Caller caller) {
         return allocations.offeredTo(caller.id()).stream()
-                .flatMap(allocation -> own(allocation, caller.id()))
+                .flatMap(id -> own(sales.find(id).orElseThrow(), caller.id()))
                 .toList();
     }
 
-    private Stream<OwnAllocation> own(Allocation allocation, CustomerId customer) {
-        var holdings = allocations.holdings(allocation.id(), customer);
+    private Stream<OwnAllocation> own(Sale allocation, CustomerId customer) {
+        var holdings = sales.recordsOf(allocation.id()).holdingsOf(customer);
         var plan = allocation.plan();
         return holdings.shares().stream()
                 .map(share ->
@@ -56,15 +73,15 @@ class AllocationController {
                                 plan.productId(),
                                 Objects.requireNonNull(plan.price()),
                                 plan.endsAt(),
-                                stage(allocation),
+                                stage(allocation), allocation.cancellationMessage(),
                                 ShareView.of(share, holdings)));
     }
 
-    private Stage stage(Allocation allocation) {
-        if (allocation.isOpen(clock.instant())) {
+    private Stage stage(Sale allocation) {
+        if (allocation.offersShares(clock.instant())) {
             return Stage.OPEN;
         }
-        return allocation.status().compareTo(AllocationStatus.GRANTING) <= 0
+        return allocation.cancellation() == null && allocation.status().compareTo(SaleStatus.SETTLED) <= 0
                 ? Stage.GRANTING
                 : Stage.CLOSED;
     }
@@ -72,34 +89,37 @@ class AllocationController {
     @Operation(summary = "List all allocations")
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
-        return PageOf.of(allocations.page(paging), paging, allocations::count)
+        return PageOf.of(sales.page(SaleKind.ALLOCATION, paging.after(), paging.offset(), paging.size()), paging, () -> sales.count(SaleKind.ALLOCATION))
                 .map(allocation -> AllocationView.of(allocation, null));
     }
 
     @Operation(summary = "Get an allocation")
     @GetMapping("/{id}")
     AllocationView one(@PathVariable UUID id) {
-        return view(requests.get(id));
+        return view(known.allocation(id));
     }
 
     @Operation(summary = "Choose where the rest of an allocation goes")
     @PutMapping("/{id}/leftover")
     AllocationView choose(@PathVariable UUID id, @Valid @RequestBody Leftover body) {
-        return view(requests.choose(id, body));
+        var allocation = known.allocation(id);
+known.requireValid(body, allocation.plan(), "");
+return view(views.done(id, running.choose(allocation.id(), body)));
     }
 
-    private AllocationView view(Allocation allocation) {
-        return AllocationView.of(allocation, allocations.holdings(allocation.id(), null));
+    private AllocationView view(Sale allocation) {
+        return AllocationView.of(allocation, sales.recordsOf(allocation.id()).holdings());
     }
 
     /// @param price of one unit in minor units
+/// @param calledOff the merchant's words, if the allocation was called off
     record OwnAllocation(
             EventId eventId,
             String name,
             ProductId productId,
             long price,
             Instant endsAt,
-            Stage status,
+            Stage status, @Nullable String calledOff,
             @JsonUnwrapped ShareView share) {}
 
     enum Stage {

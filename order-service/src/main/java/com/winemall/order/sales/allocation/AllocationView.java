@@ -1,8 +1,14 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.web.AllocationStatus;
+import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Share;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.allocation.LogEntry.Action;
+import com.winemall.order.sales.core.LogEntry.Action;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +29,7 @@ record AllocationView(
         @Nullable Integer available,
         @Nullable AllocationTotals totals) {
 
-    static AllocationView of(Allocation allocation, @Nullable Holdings holdings) {
+    static AllocationView of(Sale allocation, @Nullable Holdings holdings) {
         var plan = allocation.plan();
         return new AllocationView(
                 allocation.id(),
@@ -34,8 +40,8 @@ record AllocationView(
                 plan.startsAt(),
                 plan.endsAt(),
                 allocation.leftover(),
-                allocation.status(),
-                allocation.shortOf(),
+                AllocationStatus.of(allocation),
+                allocation.missing() > 0 ? allocation.available() : null,
                 holdings == null ? null : AllocationTotals.of(allocation, holdings));
     }
 
@@ -52,7 +58,7 @@ record AllocationView(
             int paid,
             int free) {
 
-        static AllocationTotals of(Allocation allocation, Holdings holdings) {
+        static AllocationTotals of(Sale allocation, Holdings holdings) {
             var shares = holdings.shares();
             return new AllocationTotals(
                     shares.size(),

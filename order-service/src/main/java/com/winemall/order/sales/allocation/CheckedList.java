@@ -1,7 +1,7 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.EventPlan;
+import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// A merchant's list, with the member of each row or what is wrong with it.
 record CheckedList(List<CheckedRow> rows) {
 
-    /// Every change of an allocation reads its whole list.
+    /// Each change that staff make to an allocation reads its whole list.
     static final int ROWS_MAX = 5_000;
 
     private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,64}@[!-~]{1,189}");
@@ -76,7 +76,7 @@ record CheckedList(List<CheckedRow> rows) {
             return Fault.REPEATED;
         }
         var quantity = row.quantity();
-        return quantity == null || quantity < 0 || quantity > EventPlan.PER_CUSTOMER_MAX
+        return quantity == null || quantity < 0 || quantity > SalePlan.PER_CUSTOMER_MAX
                 ? Fault.NO_QUANTITY
                 : null;
     }

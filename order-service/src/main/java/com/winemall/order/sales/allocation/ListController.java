@@ -1,10 +1,22 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.starter.web.AgeCheck;
+import com.winemall.order.orders.Buyers;
+import java.util.function.Function;
+import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.web.SaleProblem;
+import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.Allocations;
+import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.Share;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.shop.Holidays;
-import com.winemall.order.sales.EventPlan;
-import com.winemall.order.sales.allocation.Allocations.LoggedAction;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.Allocations.LoggedAction;
 import com.winemall.order.sales.allocation.ShareView.ShareOrder;
 import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
@@ -59,22 +71,32 @@ class ListController {
             "email,name,quantity,taken,declined,wished,granted,given,paid";
 
     private final Allocations allocations;
-    private final AllocationRequests requests;
+    private final Sales sales;
+private final KnownSales known;
+private final SaleChanges changes;
+private final SaleViews views;
+private final Buyers buyers;
+private final AgeCheck age;
     private final Members members;
     private final Idempotency idempotency;
     private final Clock clock;
-    private final Holidays closures;
+    private final Holidays holidays;
 
     ListController(
             Allocations allocations,
-            AllocationRequests requests,
+            Sales sales, KnownSales known, SaleChanges changes, SaleViews views, Buyers buyers, AgeCheck age,
             Members members,
             Idempotency idempotency,
             Clock clock,
-            Holidays closures) {
-        this.closures = closures;
+            Holidays holidays) {
+        this.holidays = holidays;
         this.allocations = allocations;
-        this.requests = requests;
+        this.sales = sales;
+this.known = known;
+this.changes = changes;
+this.views = views;
+this.buyers = buyers;
+this.age = age;
         this.members = members;
         this.idempotency = idempotency;
         this.clock = clock;
@@ -83,11 +105,11 @@ class ListController {
     /// Who has what, in the order of the list.
     @GetMapping
     List<ListedShare> shares(@PathVariable UUID id, HttpServletRequest request) {
-        var holdings = allocations.holdings(requests.get(id).id(), null);
-        var known = byId(holdings.shares().stream().map(Share::customerId).toList(), request);
+        var holdings = sales.recordsOf(known.allocation(id).id()).holdings();
+        var people = byId(holdings.shares().stream().map(Share::customerId).toList(), request);
         return holdings.shares().stream()
                 .map(share -> {
-                    var member = known.get(share.customerId());
+                    var member = people.get(share.customerId());
                     return new ListedShare(
                             share.customerId(),
                             member == null ? null : member.email(),
@@ -163,22 +185,26 @@ class ListController {
     }
 
     private CheckedList check(UUID id, List<ListFile.Row> rows, HttpServletRequest request) {
-        requests.get(id);
+        known.allocation(id);
         return CheckedList.of(rows, emails -> members.withEmails(emails, authorization(request)));
     }
 
     private AllocationView set(UUID id, CheckedList list, Caller caller) {
         var quantities = list.quantities();
-        return requests.change(
-                id,
-                locked -> {
-                    var refusal = locked.setList(quantities, caller.name());
-                    if (refusal.orElse(null) instanceof Refusal.LessThanTaken(int row, int taken)) {
-                        throw list.lessThanTaken(row, taken);
-                    }
-                    AllocationProblem.requireNone(refusal);
-                    return AllocationView.of(locked.current(), locked.holdings());
-                });
+        return change(id, locked -> {
+            var refusal = locked.list().replace(quantities, caller.name()).orElse(null);
+            if (refusal instanceof Refusal.LessThanTaken(int row, int taken)) {
+                throw list.lessThanTaken(row, taken);
+            }
+            if (refusal != null) {
+                throw views.problem(locked.current(), refusal);
+            }
+            return AllocationView.of(locked.current(), locked.list().holdings());
+        });
+    }
+
+    private <R> R change(UUID id, Function<LockedSale, R> rule) {
+        return changes.change(known.allocation(id).id(), rule).orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     /// A list from what customers have bought. Changes nothing.
@@ -190,24 +216,24 @@ class ListController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @RequestParam(defaultValue = "24") @Min(1) @Max(120) int months,
-            @RequestParam(defaultValue = "6") @Min(1) @Max(EventPlan.PER_CUSTOMER_MAX)
+            @RequestParam(defaultValue = "6") @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX)
                     int perCustomer) {
-        var allocation = requests.get(id);
+        var allocation = known.allocation(id);
         int units =
-                allocation.plan().quantity() - allocations.holdings(allocation.id(), null).given();
+                allocation.plan().quantity() - sales.recordsOf(allocation.id()).holdings().given();
         var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
-        var all = allocations.buyers(since, CheckedList.ROWS_MAX);
-        var known = byId(all.stream().map(Suggestion.Buyer::customerId).toList(), request);
-        known.values().removeIf(member -> !member.emailConfirmed());
-        var buyers = all.stream().filter(it -> known.containsKey(it.customerId())).toList();
+        var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
+        var people = byId(all.stream().map(Buyers.Buyer::customerId).toList(), request);
+        people.values().removeIf(member -> !member.emailConfirmed());
+        var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();
 
-        var shares = Suggestion.divide(units, buyers, perCustomer);
+        var shares = Suggestion.divide(units, confirmed, perCustomer);
         List<SuggestedShare> rows = new ArrayList<>();
         for (int i = 0; i < shares.length && shares[i] > 0; i++) {
-            var member = Objects.requireNonNull(known.get(buyers.get(i).customerId()));
+            var member = Objects.requireNonNull(people.get(confirmed.get(i).customerId()));
             rows.add(
                     new SuggestedShare(
-                            member.email(), member.name(), shares[i], buyers.get(i).spent()));
+                            member.email(), member.name(), shares[i], confirmed.get(i).spent()));
         }
         var rule =
                 ("%d units in proportion to what each customer has paid in the last %d months, less"
@@ -228,7 +254,7 @@ class ListController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @Valid @RequestBody NewGrant body) {
-        closures.requireOpen();
+        holidays.requireOpen();
         var member =
                 members.withEmails(List.of(body.email().strip()), authorization(request)).stream()
                         .filter(Member::emailConfirmed)
@@ -236,21 +262,14 @@ class ListController {
                         .orElseThrow(() ->
                                 ProblemException.invalid(
                                         "email", "must be the confirmed address of a member"));
-        requests.requireAdult(member.adult(), "The customer's age has not been checked");
+        age.requireForOrdering(member.adult(), "The customer's age has not been checked");
         return idempotency.once(
                 caller,
                 request,
                 body,
                 () -> {
                     var draw =
-                            AllocationProblem.placed(
-                                    requests.change(
-                                            id,
-                                            it ->
-                                                    it.give(
-                                                            member.id(),
-                                                            body.quantity(),
-                                                            caller.name())));
+                            change(id, it -> views.placed(it.current(), it.list().give(member.id(), body.quantity(), caller.name())));
                     return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
                             .body(ShareOrder.of(draw));
                 });
@@ -261,8 +280,8 @@ class ListController {
     @GetMapping("/log")
     PageOf<LoggedAction> log(@PathVariable UUID id, @Valid Paging paging) {
         paging.refuseAfter();
-        var allocation = requests.get(id);
-        return PageOf.of(allocations.log(allocation.id(), paging), paging, allocation.logged());
+        var allocation = known.allocation(id);
+        return PageOf.of(allocations.log(allocation.id(), paging.offset(), paging.size()), paging, () -> allocations.countLog(allocation.id()));
     }
 
     private Map<CustomerId, Member> byId(List<CustomerId> ids, HttpServletRequest request) {
@@ -282,7 +301,7 @@ class ListController {
 
     record NewGrant(
             @NotBlank @Size(max = 254) String email,
-            @NotNull @Min(1) @Max(EventPlan.PER_CUSTOMER_MAX) Integer quantity) {}
+            @NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity) {}
 
     /// @param email absent for a former customer
     record ListedShare(

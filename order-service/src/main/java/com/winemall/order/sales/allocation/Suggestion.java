@@ -1,5 +1,6 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.order.orders.Buyers.Buyer;
 import com.winemall.contracts.CustomerId;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,5 @@ final class Suggestion {
         return shares;
     }
 
-    /// @param spent in minor units
-    record Buyer(CustomerId customerId, long spent) {}
+    
 }

@@ -1,5 +1,4 @@
-/// Allocations: the merchant gives each customer a number of bottles and some days to decide. Start
-/// reading at [LockedAllocation].
+/// The HTTP API that only allocations have: their lists, their logs and a customer's shares.
 @NullMarked
 package com.winemall.order.sales.allocation;
 

@@ -1,12 +1,11 @@
 package com.winemall.order.sales.kafka;
 
+import com.winemall.order.sales.SaleChanges;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.OrderReply;
-import com.winemall.order.sales.AllotmentReplyHandler;
-import com.winemall.order.sales.allocation.AllocationChanges;
 import com.winemall.order.orders.ExtensionReplyHandler;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
@@ -15,19 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
+/// Reads product-service's replies about allotments. The same topic also has its replies about more
+/// time to pay, which are passed on to the module of orders.
 @Component
 class ProductReplyListener implements PollListener<OrderReply> {
 
-    private final AllotmentReplyHandler allotments;
-    private final AllocationChanges allocations;
+    private final SaleChanges sales;
     private final ExtensionReplyHandler extensions;
 
     ProductReplyListener(
-            AllotmentReplyHandler allotments,
-            AllocationChanges allocations,
+            SaleChanges sales,
             ExtensionReplyHandler extensions) {
-        this.allocations = allocations;
-        this.allotments = allotments;
+        this.sales = sales;
         this.extensions = extensions;
     }
 
@@ -36,7 +34,8 @@ class ProductReplyListener implements PollListener<OrderReply> {
         return Topics.ORDER_REPLIES;
     }
 
-    /// From when all replies were about allotments: another name would read the topic again.
+    /// The name is from the time when all replies were about allotments. Another name would read the
+/// topic again.
     @Override
     public String name() {
         return "allotments";
@@ -44,17 +43,16 @@ class ProductReplyListener implements PollListener<OrderReply> {
 
     @Override
     public List<Outgoing> onPoll(List<Received<OrderReply>> poll) {
-        List<AllotmentReply> ofEvents = new ArrayList<>();
+        List<AllotmentReply> ofSales = new ArrayList<>();
         List<ExtensionReply> ofOrders = new ArrayList<>();
         for (var received : poll) {
             switch (received.message()) {
-                case AllotmentReply ofEvent -> ofEvents.add(ofEvent);
+                case AllotmentReply ofSale -> ofSales.add(ofSale);
                 case ExtensionReply ofOrder -> ofOrders.add(ofOrder);
             }
         }
-        if (!ofEvents.isEmpty()) {
-            var ofReleases = allocations.apply(ofEvents);
-            allotments.handle(ofReleases);
+        if (!ofSales.isEmpty()) {
+            sales.apply(ofSales);
         }
         if (!ofOrders.isEmpty()) {
             extensions.handle(ofOrders);

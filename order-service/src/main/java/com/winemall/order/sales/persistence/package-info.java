@@ -1,3 +1,4 @@
+/// Sales in PostgreSQL. This SQL reads orders only through the view `sale_order`.
 @NullMarked
 package com.winemall.order.sales.persistence;
 

@@ -6,8 +6,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.sales.EventCache;
-import com.winemall.order.sales.web.EventProblem;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.shop.Members;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
@@ -41,19 +41,19 @@ class ReviewController {
     private static final Logger log = LoggerFactory.getLogger(ReviewController.class);
 
     private final Reviews reviews;
-    private final EventCache events;
+    private final SaleCache releases;
     private final Orders orders;
     private final OrderBatches batches;
     private final Members members;
 
     ReviewController(
             Reviews reviews,
-            EventCache events,
+            SaleCache releases,
             Orders orders,
             OrderBatches batches,
             Members members) {
         this.reviews = reviews;
-        this.events = events;
+        this.releases = releases;
         this.orders = orders;
         this.batches = batches;
         this.members = members;
@@ -63,8 +63,8 @@ class ReviewController {
     @Operation(summary = "List the groups of related orders of a release")
     @GetMapping("/api/events/{id}/reviews")
     List<ReviewGroup> groups(@PathVariable UUID id, HttpServletRequest request) {
-        var event = events.find(new EventId(id)).orElseThrow(() -> EventProblem.notFound(id));
-        var rows = reviews.of(event.id());
+        var release = releases.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+        var rows = reviews.of(release.id());
         var found =
                 orders
                         .findAll(

@@ -11,7 +11,7 @@ import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.sales.EventCache;
+import com.winemall.order.sales.SaleCache;
 import com.winemall.order.orders.OrderBatchListener;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,10 +49,10 @@ class Reviews implements OrderBatchListener, PayerListener {
             """;
 
     private final JdbcClient jdbc;
-    private final EventCache events;
+    private final SaleCache events;
     private final Clock clock;
 
-    Reviews(JdbcClient jdbc, EventCache events, Clock clock) {
+    Reviews(JdbcClient jdbc, SaleCache events, Clock clock) {
         this.jdbc = jdbc;
         this.events = events;
         this.clock = clock;
@@ -61,7 +61,7 @@ class Reviews implements OrderBatchListener, PayerListener {
     private boolean isReviewed(Order order) {
         var event = order.eventId();
         return event != null
-                && events.find(event)
+                && events.findRelease(event)
                         .filter(it -> it.plan().safeguards().reviewed() != null)
                         .isPresent();
     }
@@ -94,7 +94,7 @@ class Reviews implements OrderBatchListener, PayerListener {
     @Override
     public void stored(OrderBatch batch) {
         var orders =
-                batch.changedOrders().stream()
+                batch.visiblyChangedOrders().stream()
                         .filter(it -> isPaid(it.status()) || isPaid(it.statusBefore()))
                         .filter(this::isReviewed)
                         .toList();

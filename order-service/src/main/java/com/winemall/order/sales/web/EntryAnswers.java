@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.firstcome.Admission;
 import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.AdmissionResult;
-import com.winemall.order.sales.SaleEvent;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Grade;
@@ -26,7 +26,7 @@ class EntryAnswers {
     }
 
     /// @throws ProblemException if the entry was refused
-    ResponseEntity<EntryView> of(SaleEvent event, AdmissionResult answer, Grade grade) {
+    ResponseEntity<EntryView> of(Sale release, AdmissionResult answer, Grade grade) {
         return switch (answer) {
             case AdmissionResult.Admitted(var admission, _) ->
                     ResponseEntity.created(URI.create("/api/orders/" + admission.reference()))
@@ -43,28 +43,28 @@ class EntryAnswers {
                     ResponseEntity.accepted().body(EntryView.inLottery(drawAt));
             case AdmissionResult.AlreadyIn(var admission) ->
                     throw new ProblemException(
-                            EventProblem.ALREADY_ENTERED,
+                            SaleProblem.ALREADY_ENTERED,
                             "The limit is %d per customer"
-                                    .formatted(event.waves().perCustomer(grade)),
+                                    .formatted(release.waves().perCustomer(grade)),
                             Map.of("orderId", admission.reference()));
             case AdmissionResult.SoldOut _ ->
                     throw new ProblemException(
-                            EventProblem.SOLD_OUT,
+                            SaleProblem.SOLD_OUT,
                             "Unpaid units become available again; try again later");
             case AdmissionResult.NotOpen _ -> {
-                var opensAt = event.waves().opensTo(grade);
+                var opensAt = release.waves().opensTo(grade);
                 throw new ProblemException(
-                        EventProblem.EVENT_NOT_OPEN,
+                        SaleProblem.EVENT_NOT_OPEN,
                         "The event opens to you at " + opensAt,
                         Map.of("startsAt", opensAt));
             }
             case AdmissionResult.Paused _ ->
                     throw new ProblemException(
-                            EventProblem.EVENT_NOT_OPEN, "The event is paused; try again later");
+                            SaleProblem.EVENT_NOT_OPEN, "The event is paused; try again later");
             case AdmissionResult.Closed _ ->
                     throw new ProblemException(
-                            EventProblem.EVENT_CLOSED,
-                            "The event ended at " + event.plan().endsAt());
+                            SaleProblem.EVENT_CLOSED,
+                            "The event ended at " + release.plan().endsAt());
             case AdmissionResult.TooMany(var perPerson) ->
                     throw ProblemException.invalid("quantity", "must be at most " + perPerson);
             case AdmissionResult.KeyReused _ ->
@@ -73,7 +73,7 @@ class EntryAnswers {
                             "Use a new key for another request");
             case AdmissionResult.UnknownTicket _ ->
                     throw new ProblemException(
-                            EventProblem.INVALID_TICKET,
+                            SaleProblem.INVALID_TICKET,
                             "Send the last ticket that you received, or none");
             case AdmissionResult.NotReady _, AdmissionResult.Refused _ -> throw notReady();
         };

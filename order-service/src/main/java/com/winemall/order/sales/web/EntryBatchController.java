@@ -10,9 +10,9 @@ import org.springframework.web.bind.annotation.RestController;
 class EntryBatchController {
 
     private final EntryBatches batches;
-    private final EventEntries entries;
+    private final ReleaseEntries entries;
 
-    EntryBatchController(EntryBatches batches, EventEntries entries) {
+    EntryBatchController(EntryBatches batches, ReleaseEntries entries) {
         this.batches = batches;
         this.entries = entries;
     }

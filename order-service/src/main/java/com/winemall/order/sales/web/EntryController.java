@@ -4,9 +4,8 @@ import com.winemall.contracts.EventId;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.AdmissionStatus;
-import com.winemall.order.sales.EventCache;
-import com.winemall.order.sales.SaleEvent;
-import com.winemall.order.sales.allocation.AllocationRequests;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
@@ -37,26 +36,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/events/{id}/entries")
 class EntryController {
 
-    private final EventEntries entries;
-    private final EventCache cache;
-    private final AdmissionService admissions;
-    private final EntryAnswers answers;
+    private final ReleaseEntries entries;
+    private final KnownSales known;
+    private final RequestsByKind requests;
     private final Idempotency idempotency;
-    private final AllocationRequests allocations;
 
-    EntryController(
-            EventEntries entries,
-            EventCache cache,
-            AdmissionService admissions,
-            EntryAnswers answers,
-            Idempotency idempotency,
-            AllocationRequests allocations) {
+    EntryController(ReleaseEntries entries, KnownSales known, RequestsByKind requests, Idempotency idempotency) {
         this.entries = entries;
-        this.cache = cache;
-        this.admissions = admissions;
-        this.answers = answers;
+        this.known = known;
+        this.requests = requests;
         this.idempotency = idempotency;
-        this.allocations = allocations;
     }
 
     @Operation(summary = "Enter a sale event")
@@ -76,16 +65,9 @@ class EntryController {
         var idempotencyKey = idempotency.keyOf(caller, request);
         var key = idempotencyKey == null ? null : idempotencyKey.value();
         int quantity = body == null ? 1 : Objects.requireNonNullElse(body.quantity(), 1);
-        var entry = entries.check(caller, id, quantity, key, ticket, null);
-        if (entry.isPresent()) {
-            return entries.enter(entry.get());
-        }
-        if (!allocations.exists(id)) {
-            throw EventProblem.notFound(id);
-        }
-        var draw = allocations.take(id, caller, quantity, key);
-        return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
-                .body(EntryView.of(draw));
+        entries.requireMayEnter(caller);
+var sale = known.get(id);
+return requests.of(sale).enter(sale, caller, quantity, key, ticket);
     }
 
     /// Leaves the queue, the waiting room or the lottery, or declines the share of an allocation.
@@ -93,56 +75,15 @@ class EntryController {
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(Caller caller, @PathVariable UUID id) {
-        if (isAllocation(id)) {
-            allocations.decline(id, caller);
-            return;
-        }
-        find(id);
-        switch (admissions.leave(id, caller.id().value())) {
-            case LEFT -> {}
-            case NOT_IN_QUEUE ->
-                    throw new ProblemException(
-                            EventProblem.NOT_IN_QUEUE,
-                            "If you were admitted in the meantime, cancel the order instead");
-            case NOT_READY -> throw EntryAnswers.notReady();
-        }
-    }
-
-    /// Asks the cache first: an entry to a release needs no database.
-    private boolean isAllocation(UUID id) {
-        return cache.find(new EventId(id)).isEmpty() && allocations.exists(id);
-    }
-
-    private SaleEvent find(UUID id) {
-        return cache.find(new EventId(id)).orElseThrow(() -> EventProblem.notFound(id));
-    }
+        var sale = known.get(id);
+requests.of(sale).leave(sale, caller);
+}
 
     @Operation(summary = "Get the customer's entry in a sale event")
     @GetMapping("/me")
     EntryView mine(Caller caller, @PathVariable UUID id) {
-        if (isAllocation(id)) {
-            return allocations
-                    .lastOrder(id, caller)
-                    .map(EntryView::of)
-                    .orElseThrow(() ->
-                            new ProblemException(
-                                    EventProblem.ENTRY_NOT_FOUND,
-                                    "You have no order of this allocation"));
-        }
-        find(id);
-        return switch (admissions.status(id, caller.id().value())) {
-            case AdmissionResult.Admitted(var admission, _) -> answers.admitted(admission);
-
-            case AdmissionResult.Waiting(var position, _) -> EntryView.waiting(position);
-            case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
-                    EntryView.queued(position, ticket, wait);
-            case AdmissionResult.InLottery(var drawAt) -> EntryView.inLottery(drawAt);
-            case AdmissionStatus.NotEntered _ ->
-                    throw new ProblemException(
-                            EventProblem.ENTRY_NOT_FOUND,
-                            "Your entry does not exist, or has ended");
-            case AdmissionResult.NotReady _ -> throw EntryAnswers.notReady();
-        };
+        var sale = known.get(id);
+return requests.of(sale).entryOf(sale, caller);
     }
 
     /// @param quantity 1 if absent

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.sales.allocation.Draw;
+import com.winemall.order.sales.core.Draw;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,3 +1,4 @@
+/// The HTTP API under `/api/events`, which releases and allocations share.
 @NullMarked
 package com.winemall.order.sales.web;
 

@@ -96,12 +96,12 @@ class LockedOrderTest {
     }
 
     @Test
-    void an_order_grants_a_wish_until_the_customer_can_pay_or_cancels() {
-        assertThat(aWish().after(canceled(2, CancelReason.STOCK_OUT)).order.isGrantedWish())
+    void an_order_counts_as_refused_only_if_it_ended_by_itself_before_it_could_be_paid() {
+        assertThat(aWish().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused())
                 .isTrue();
-        assertThat(aWish().accepted().order.isGrantedWish()).isFalse();
-        assertThat(aWish().cancelled().order.isGrantedWish()).isFalse();
-        assertThat(anOrder().order.isGrantedWish()).isFalse();
+        assertThat(aWish().accepted().cancelled().order.wasRefused()).isFalse();
+        assertThat(aWish().cancelled().order.wasRefused()).isFalse();
+        assertThat(anOrder().order.wasRefused()).isFalse();
     }
 
     @Test
@@ -253,19 +253,20 @@ class LockedOrderTest {
         return it.change(locked -> locked.cancel(BY_CUSTOMER));
     }
 
+    @Test
+    void an_order_keeps_the_first_terms_that_its_customer_accepted() {
+        var stored = aWish().accepted().then(it -> { it.acceptTerms("2026-01"); it.acceptTerms("2026-02"); });
+
+        assertThat(stored.order.checkout().termsVersion()).isEqualTo("2026-01");
+    }
+
     private static StoredOrder ready() {
         return anOrder().paid().then(it -> it.fulfilment().ready(null, "012345"));
     }
 
     private static StoredOrder aWish() {
         return new StoredOrder(
-                Order.placed(
-                        ID,
-                        CUSTOMER,
-                        List.of(LineItem.agreed(ALMAVIVA, 2, 30_000)),
-                        WhenOutOfStock.CANCEL,
-                        Order.Checkout.NONE,
-                        null,
+                Order.ofSale(ID, CUSTOMER, LineItem.agreed(ALMAVIVA, 2, 30_000), new Order.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null),
                         TIMES,
                         NOON));
     }

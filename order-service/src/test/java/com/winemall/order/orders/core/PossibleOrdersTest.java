@@ -42,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PossibleOrdersTest {
 
     private static final Path FILE =
-            Path.of("../gateway/src/test/resources/shop/possible-orders.jsonl");
+            Path.of("../pages/tests/src/test/resources/shop/possible-orders.jsonl");
 
     private static final JsonMapper JSON =
             JsonMapper.builder()

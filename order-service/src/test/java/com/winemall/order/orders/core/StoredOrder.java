@@ -1,5 +1,8 @@
 package com.winemall.order.orders.core;
 
+import java.util.Objects;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -110,12 +113,11 @@ public final class StoredOrder {
 
     static StoredOrder anOrderOfAnEvent(WhenOutOfStock whenOutOfStock) {
         return new StoredOrder(
-                Order.admitted(
+                Order.ofSale(
                         ID,
                         CUSTOMER,
                         LineItem.ordered(ALMAVIVA, 2, null),
-                        whenOutOfStock,
-                        new EventId(new UUID(0, 5)),
+                        new Order.Terms(whenOutOfStock == WhenOutOfStock.RESERVE ? OrderOrigin.QUEUE : OrderOrigin.ADMISSION, whenOutOfStock, new EventId(new UUID(0, 5)), null),
                         TIMES,
                         NOON));
     }
@@ -148,7 +150,7 @@ public final class StoredOrder {
                         now,
                         new OrderSettings(TIMES, fulfilment, PAYMENTS, mode, ZoneOffset.UTC),
                         () -> new UUID(2, ++ids),
-                        List.of(order.asStored()),
+                        List.of(reread(order)),
                         sources);
         var result = rule.apply(batch.get(ID));
         batch.changedOrders().forEach(it -> order = it);
@@ -264,5 +266,13 @@ public final class StoredOrder {
 
     static Dispute dispute(DisputeStatus status) {
         return new Dispute("dp_1", status, TOTAL, "fraudulent", DUE, NOON);
+    }
+
+    /// Returns the order as it would be read after it was stored, without the marks of its changes.
+    private static Order reread(Order order) {
+        var state = new OrderState(order.checkout(), order.bill(), order.status(), order.version(), order.updatedAt());
+        ReflectionUtils.shallowCopyFieldState(Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
+        var placement = ReflectionTestUtils.getField(order, "placement");
+        return new Order((Order.Placement) Objects.requireNonNull(placement), state);
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.allocation;
 
+import com.winemall.order.orders.Buyers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
@@ -26,9 +27,9 @@ class SuggestionTest {
         assertThat(Suggestion.divide(10, spent(600, 300), 2)).containsExactly(2, 2);
     }
 
-    private static List<Suggestion.Buyer> spent(long... amounts) {
+    private static List<Buyers.Buyer> spent(long... amounts) {
         return Arrays.stream(amounts)
-                .mapToObj(amount -> new Suggestion.Buyer(new CustomerId(UUID.randomUUID()), amount))
+                .mapToObj(amount -> new Buyers.Buyer(new CustomerId(UUID.randomUUID()), amount))
                 .toList();
     }
 }

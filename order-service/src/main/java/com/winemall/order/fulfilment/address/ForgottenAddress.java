@@ -1,0 +1,26 @@
+package com.winemall.order.fulfilment.address;
+
+import com.winemall.contracts.OrderId;
+import java.util.UUID;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+/// Marks an order whose address the customer no longer wants to be offered.
+@Entity
+public final class ForgottenAddress {
+
+    @Id private UUID orderId;
+
+    @SuppressWarnings("UnusedVariable") // A query reads it.
+    private UUID customerId;
+
+    /// For JPA, which sets the fields afterwards.
+    @SuppressWarnings("NullAway.Init")
+    private ForgottenAddress() {}
+
+    
+
+    OrderId orderId() {
+        return new OrderId(orderId);
+    }
+}

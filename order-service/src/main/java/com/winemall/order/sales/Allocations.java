@@ -1,0 +1,30 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import java.time.Instant;
+import java.util.List;
+import com.winemall.order.sales.core.LogEntry;
+import org.jspecify.annotations.Nullable;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderStatus;
+/// What pages read about the lists of allocations.
+public interface Allocations {
+
+    /// Returns the allocations that have sent their offers and have the customer on their list, the
+    /// newest first.
+    List<EventId> offeredTo(CustomerId customer);
+
+    /// Returns the units that the orders of an allocation may have.
+    int unitsInOrders(EventId id);
+
+    /// Lists the log of an allocation, the newest entry first.
+    List<LoggedAction> log(EventId id, long offset, int size);
+
+    long countLog(EventId id);
+
+    /// An entry of the log, with what has become of its order.
+    ///
+    /// @param number from 1, without gaps
+    record LoggedAction(long number, Instant at, LogEntry.Action action, @Nullable CustomerId customerId, int quantity, @Nullable OrderId orderId, @Nullable OrderStatus orderStatus, @Nullable String staff) {}
+}

@@ -1,0 +1,59 @@
+package com.winemall.order.sales;
+
+import org.springframework.stereotype.Component;
+import com.winemall.contracts.EventId;
+import java.time.Instant;
+import com.winemall.firstcome.Lotteries;
+import java.util.Objects;
+import com.winemall.firstcome.PoolState;
+import com.winemall.firstcome.PoolTerms;
+import com.winemall.firstcome.Pools;
+import com.winemall.order.sales.core.ReleasePools;
+import com.winemall.order.sales.core.Sale;
+/// The pools of releases, as `com.winemall.firstcome` keeps them in PostgreSQL and Redis.
+@Component
+class FirstComePools implements ReleasePools {
+
+    /// The entries that a release handles in a second, unless its plan has a rate. Other customers
+    /// wait in its waiting room.
+    private static final int ARRIVALS_PER_SECOND = 2_000;
+
+    private final Pools pools;
+    private final Lotteries lotteries;
+
+    FirstComePools(Pools pools, Lotteries lotteries) {
+        this.pools = pools;
+        this.lotteries = lotteries;
+    }
+
+    @Override
+    public void prepare(EventId release) {
+        lotteries.create(release.value());
+    }
+
+    @Override
+    public void open(Sale release) {
+        var plan = release.plan();
+        pools.open(new PoolTerms(release.id().value(), plan.quantity(), release.waves().perCustomerMax(), plan.waitingLine(), Objects.requireNonNullElse(plan.arrivalsPerSecond(), ARRIVALS_PER_SECOND), release.opensAt(), plan.endsAt()));
+    }
+
+    @Override
+    public void grow(EventId release, int moreUnits) {
+        pools.grow(release.value(), moreUnits);
+    }
+
+    @Override
+    public boolean closeAt(EventId release, Instant end) {
+        return pools.closeAt(release.value(), end);
+    }
+
+    @Override
+    public void close(EventId release) {
+        pools.close(release.value());
+    }
+
+    @Override
+    public boolean isPaused(EventId release) {
+        return pools.find(release.value()).filter(pool -> pool.state() == PoolState.PAUSED).isPresent();
+    }
+}

@@ -1,0 +1,71 @@
+package com.winemall.order.sales;
+
+import java.util.List;
+import com.winemall.order.sales.core.Sale;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.contracts.EventId;
+import com.winemall.starter.notifications.NotificationListener;
+import com.winemall.starter.notifications.PostgresNotifications;
+import com.winemall.starter.commit.AfterCommit;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
+/// The sales that this instance has cached. All instances are notified of a change; if a notification
+/// is lost, the cache is outdated for at most two seconds.
+@Component
+public class SaleCache implements NotificationListener {
+
+    private static final String CHANNEL = "sale_changed";
+    private static final int SALES_MAX =  10_000;
+    private static final Duration REMEMBERED = Duration.ofSeconds(2);
+    
+
+    private final Sales sales;
+    private final PostgresNotifications notifications;
+    private final Cache<EventId, Optional<Sale>> known =
+            Caffeine.newBuilder().maximumSize(SALES_MAX).expireAfterWrite(REMEMBERED).build();
+
+    SaleCache(Sales sales, PostgresNotifications notifications) {
+        this.sales = sales;
+        this.notifications = notifications;
+    }
+
+    /// Returns empty for a deleted sale, too.
+    public Optional<Sale> find(EventId id) {
+        return known.get(id, _ -> sales.find(id).filter(sale -> sale.deletedAt() == null));
+    }
+
+    /// Returns empty for an allocation, too.
+    public Optional<Sale> findRelease(EventId id) {
+        return find(id).filter(Sale::isRelease);
+    }
+
+    /// Tells all instances that a sale has changed, with the commit of the transaction under way.
+    void announce(EventId changed) {
+        notifications.send(CHANNEL, List.of(changed.toString()));
+        AfterCommit.run(() -> known.invalidate(changed));
+    }
+
+    @Override
+    public String channel() {
+        return CHANNEL;
+    }
+
+    @Override
+    public void received(String notice) {
+        known.invalidate(new EventId(UUID.fromString(notice)));
+    }
+
+    @Override
+    public void resync() {
+        known.invalidateAll();
+    }
+
+    
+}

@@ -1,0 +1,49 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleEffects;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SaleRecords;
+import java.util.Set;
+import java.util.UUID;
+/// Stored sales. Only [SaleChanges] locks and writes them.
+public interface Sales {
+
+    /// Inserts a sale, or updates one that is locked.
+    void store(Sale sale);
+
+    /// Stores the changed shares and wishes of a sale, and the new entries of its log. The orders
+    /// that they name must be stored already.
+    void store(EventId id, SaleEffects effects);
+
+    /// Locks sales in the order of their ids. Unknown ids are left out.
+    List<Sale> lock(Set<EventId> ids);
+
+    /// Locks sales that are due, skipping those that another transaction has locked.
+    List<Sale> lockDue(Instant now, int max);
+
+    /// Locks one customer's share, and keeps its sale from changing. Other shares can be locked at
+    /// the same time.
+    Optional<Sale> lockShare(EventId id, CustomerId customer);
+
+    /// Also finds a sale that was deleted.
+    Optional<Sale> find(EventId id);
+
+    SaleRecords recordsOf(EventId id);
+
+    /// Returns the releases whose admissions are not all stored.
+    List<Sale> withOpenPools();
+
+    /// Lists the sales of one kind that are not deleted, the newest first.
+    ///
+    /// @param after the id of the sale before the first one; null for the start
+    List<Sale> page(SaleKind kind, @Nullable UUID after, long offset, int size);
+
+    long count(SaleKind kind);
+}

@@ -1,0 +1,45 @@
+package com.winemall.order.sales;
+
+import java.util.Collection;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.winemall.contracts.OrderId;
+import java.util.UUID;
+import com.winemall.order.sales.core.Wish;
+/// The stored wishes of releases. Those of an allocation are part of its shares.
+public interface Wishes {
+
+    /// Returns whether the customer has an order of the release that has not ended.
+    boolean canWish(EventId release, CustomerId customer);
+
+    /// Stores a wish. A second wish changes the quantity of the first one, which keeps its place.
+    ///
+    /// @return false if the first one was granted
+    boolean put(Wish wish);
+
+    /// Removes a wish unless it was granted.
+    void remove(EventId release, CustomerId customer);
+
+    Optional<Wish> find(EventId release, CustomerId customer);
+
+    /// Lists the open wishes and then the granted ones, each in the order in which they were made.
+    /// The wishes of former customers are left out.
+    ///
+    /// @param after the id of the wish before the first one; null for the start
+    List<Wish> page(EventId release, @Nullable UUID after, long offset, int size);
+
+    long count(EventId release);
+
+    /// Returns empty for the wish of a former customer, too.
+    Optional<Wish> lock(EventId release, UUID id);
+
+    /// Stores wishes that have had their turn. If such an order is refused, only staff can grant its
+    /// wish again.
+    void storeDecided(List<Wish> wishes);
+
+    /// Lets staff grant the wishes again that these orders were for.
+    void reopen(Collection<OrderId> orders);
+}

@@ -1,0 +1,53 @@
+package com.winemall.order.sales.core;
+
+import java.time.Instant;
+import java.util.Optional;
+/// The part of a sale that depends on how it admits its customers: through a pool or by a list.
+/// [LockedSale] calls these methods at the steps of the sale's life.
+sealed interface AdmissionRules permits PoolRules, ListRules {
+
+    default void planned() {}
+
+    /// Returns when the earmarked units are to become the allotment.
+    Instant allotsAt();
+
+    /// The sale has got its units.
+    void allotted();
+
+    /// The sale has got more units, and its plan has the new quantity.
+    void grown(int moreUnits);
+
+    /// Does what is due while the sale is open, and returns when to be called next.
+    Instant keepTimes();
+
+    /// Checks a new plan against what the customers have been told.
+    Optional<Refusal> whyNotChangedTo(SalePlan next);
+
+    /// Takes over a checked plan after the units were requested. The quantity stays as it is until
+    /// product-service has answered.
+    Optional<Refusal> adjustTo(SalePlan next);
+
+    /// An operator opens the sale before its start.
+    Optional<Refusal> openNow();
+
+    /// An operator closes the sale before its end.
+    void closeNow();
+
+    /// Returns whether admissions may still be on their way to the database after the end.
+    boolean storesAdmissionsLater();
+
+    /// All admissions are orders.
+    default void settled() {}
+
+    /// Returns whether the ended sale has to keep its units because of its orders.
+    boolean awaitsOrders();
+
+    /// Returns the units that are promised to no customer.
+    int free();
+
+    /// product-service has taken the rest back.
+    default void returned(int units) {}
+
+    /// Takes back what customers were offered, because the sale is deleted.
+    Optional<Refusal> withdraw(String staff);
+}

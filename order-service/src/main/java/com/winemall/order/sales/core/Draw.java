@@ -1,0 +1,45 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderStatus;
+import org.jspecify.annotations.Nullable;
+
+/// An order that draws from an allocation: its entry in the log, and what has become of it.
+///
+/// @param action TAKEN, GRANTED or GIVEN
+public record Draw(
+        
+        LogEntry.Action action,
+        CustomerId customerId,
+        OrderId orderId,
+        int quantity,
+        @Nullable String requestKey,
+        State state) {
+
+    /// Whether its units may be out of the allotment.
+    public boolean hasUnits() {
+        return state != State.ENDED;
+    }
+
+    public boolean isLive() {
+        return state == State.UNPAID || state == State.PAID;
+    }
+
+    public enum State {
+        UNPAID,
+        PAID,
+        /// The order has ended; the saga has not confirmed that its units are back.
+        ENDING,
+        ENDED;
+
+        /// @param hasUnits false once the saga of an ended order has ended, too
+        public static State of(OrderStatus status, boolean hasUnits) {
+            return switch (status) {
+                case PENDING, RESERVED, NOTPAYED, PAYING -> UNPAID;
+                case PREPARING, SHIPPING, DELIVERED, READY, COLLECTED -> PAID;
+                case STOCK_OUT, TIMEOUT, CANCELLED -> hasUnits ? ENDING : ENDED;
+            };
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.core.LogEntry.Action;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Who has what of an allocation. There are no counters: all sums are made of shares and orders.
+public final class Holdings {
+
+    private final Map<CustomerId, Share> shares = new HashMap<>();
+    private final Map<CustomerId, List<Draw>> draws = new HashMap<>();
+
+    /// @param draws oldest first
+    public Holdings(Collection<Share> shares, Collection<Draw> draws) {
+        shares.forEach(this::put);
+        draws.forEach(this::add);
+    }
+
+    void put(Share share) {
+        shares.put(share.customerId(), share);
+    }
+
+    void remove(CustomerId customer) {
+        shares.remove(customer);
+    }
+
+    void add(Draw draw) {
+        draws.computeIfAbsent(draw.customerId(), _ -> new ArrayList<>()).add(draw);
+    }
+
+    /// In the order of the list.
+    public List<Share> shares() {
+        return shares.values().stream().sorted(Comparator.comparingInt(Share::position)).toList();
+    }
+
+    public @Nullable Share shareOf(CustomerId customer) {
+        return shares.get(customer);
+    }
+
+    /// Oldest first.
+    public List<Draw> drawsOf(CustomerId customer) {
+        return draws.getOrDefault(customer, List.of());
+    }
+
+    public Optional<Draw> last(CustomerId customer, Predicate<Draw> which) {
+        return drawsOf(customer).reversed().stream().filter(which).findFirst();
+    }
+
+    /// The units that a customer's orders of one kind may have out of the allotment.
+    int drawn(CustomerId customer, Action action) {
+        return units(drawsOf(customer).stream(), it -> it.action() == action && it.hasUnits());
+    }
+
+    /// The units in a customer's orders of one kind that have not ended.
+    public int ordered(CustomerId customer, Action action) {
+        return units(drawsOf(customer).stream(), it -> it.action() == action && it.isLive());
+    }
+
+    public int units(Predicate<Draw> which) {
+        return units(draws.values().stream().flatMap(List::stream), which);
+    }
+
+    private static int units(Stream<Draw> some, Predicate<Draw> which) {
+        return some.filter(which).mapToInt(Draw::quantity).sum();
+    }
+
+    public int listed() {
+        return shares.values().stream().mapToInt(Share::quantity).sum();
+    }
+
+    public int given() {
+        return units(it -> it.action() == Action.GIVEN && it.hasUnits());
+    }
+
+    /// The units that no order has, and before the end no share either.
+    public int free(Sale allocation) {
+        int promised = allocation.status().isOver() ? units(Draw::hasUnits) : listed() + given();
+        return allocation.plan().quantity() - promised;
+    }
+
+    /// Whether every order is paid, or has given its units back.
+    boolean isSettled() {
+        return units(it -> it.state() == Draw.State.UNPAID || it.state() == Draw.State.ENDING) == 0;
+    }
+
+    /// Deals units to the wishes by [RoundRobin], in the order of the list. A customer who has
+    /// cancelled a granted order, or has not paid it, gets no more.
+    ///
+    /// @return the units for each customer, in the order of the list
+    Map<CustomerId, Integer> deal(int units) {
+        var waiting =
+                shares.values().stream()
+                        .filter(this::canBeGranted)
+                        .sorted(Comparator.comparingInt(Share::position))
+                        .toList();
+        var dealt =
+                RoundRobin.deal(
+                        waiting.stream().mapToInt(Share::wished).toArray(),
+                        waiting.stream()
+                                .mapToInt(it -> drawn(it.customerId(), Action.GRANTED))
+                                .toArray(),
+                        units);
+        Map<CustomerId, Integer> byCustomer = new LinkedHashMap<>();
+        for (int i = 0; i < dealt.length; i++) {
+            if (dealt[i] > 0) {
+                byCustomer.put(waiting.get(i).customerId(), dealt[i]);
+            }
+        }
+        return byCustomer;
+    }
+
+    private boolean canBeGranted(Share share) {
+        var lapsed = last(share.customerId(), it -> it.action() == Action.GRANTED && !it.isLive());
+        return !share.hasLeft() && lapsed.isEmpty();
+    }
+}

@@ -1,0 +1,41 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// A line of an allocation's log, which is only ever added to.
+///
+/// @param requestKey the idempotency key of the request that took a share
+/// @param staff name of the operator who did it
+public record LogEntry(
+        
+        Instant at,
+        Action action,
+        @Nullable CustomerId customerId,
+        int quantity,
+        @Nullable OrderId orderId,
+        @Nullable String requestKey,
+        @Nullable String staff) {
+
+    public enum Action {
+        ALLOTTED,
+        /// A customer was put on the list, or got another quantity.
+        LISTED,
+        UNLISTED,
+        OPENED,
+        /// An order for a share.
+        TAKEN,
+        DECLINED,
+        WISHED,
+        REMINDED,
+        /// With the units that were not taken.
+        ENDED,
+        /// An order for a wish.
+        GRANTED,
+        /// An order that staff placed for a customer.
+        GIVEN,
+        RETURNED
+    }
+}

@@ -1,0 +1,43 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.order.orders.core.LineItem;
+import java.util.Objects;
+import com.winemall.order.orders.core.Order;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.contracts.WhenOutOfStock;
+/// The wishes of a release get one unit each in turn, beginning with the oldest wish. Each wish has
+/// one turn and gets at most one order. While wishes are open, the release also waits for the units
+/// of orders that may end unpaid. Staff can grant the remaining wishes later, from the stock.
+record OldestWishFirst(LockedSale sale) implements WishPolicy {
+
+    @Override
+    public boolean grant() {
+        if (sale.records.hasUndecidedOrders()) {
+            return true;
+        }
+        var left = sale.records.unitsLeft();
+        var open = sale.records.lockNextWishes(Math.max(1, left.free()));
+        if (open.isEmpty() || left.free() <= 0) {
+            return !open.isEmpty() && left.mayGrow();
+        }
+        var whole = open.stream().map(wish -> order(new OrderId(sale.context.ids().get()), wish, wish.quantity())).toList();
+        var allowed = sale.context.limits().unitsAllowed(whole);
+        var dealt = RoundRobin.deal(whole.stream().mapToInt(order -> Objects.requireNonNull(allowed.get(order.id()))).toArray(), left.free());
+        for (int i = 0; i < dealt.length; i++) {
+            var wish = open.get(i);
+            if (dealt[i] > 0) {
+                sale.effects.placedOrders().add(order(whole.get(i).id(), wish, dealt[i]));
+                wish = wish.granted(dealt[i], whole.get(i).id());
+            }
+            sale.effects.wishes().add(wish);
+        }
+        return true;
+    }
+
+    private Order order(OrderId id, Wish wish, int quantity) {
+        var line = LineItem.agreed(sale.plan.productId(), quantity, Objects.requireNonNull(sale.plan.price()));
+        var terms = sale.current().terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL);
+        return Order.ofSale(id, wish.customerId(), line, terms, sale.context.orderTimes(), sale.now);
+    }
+}

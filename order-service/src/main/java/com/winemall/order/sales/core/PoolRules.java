@@ -1,0 +1,109 @@
+package com.winemall.order.sales.core;
+
+import java.time.Instant;
+import com.winemall.firstcome.Lottery;
+import java.util.Optional;
+/// A release admits its customers through a pool, first come, first served. The pool decides about
+/// entries without the sale's lock, so these rules only open, change and close it.
+final class PoolRules implements AdmissionRules {
+
+    private final LockedSale sale;
+
+    PoolRules(LockedSale sale) {
+        this.sale = sale;
+    }
+
+    @Override
+    public void planned() {
+        pools().prepare(sale.id);
+    }
+
+    /// The pool has to be ready some seconds before its lottery takes entries.
+    @Override
+    public Instant allotsAt() {
+        var widening = sale.plan.safeguards().lottery().minus(Lottery.WINDOW_MIN);
+        return sale.plan.startsAt().minus(widening).minus(sale.context.times().allotmentLead());
+    }
+
+    @Override
+    public void allotted() {
+        pools().open(sale.current());
+    }
+
+    @Override
+    public void grown(int moreUnits) {
+        pools().grow(sale.id, moreUnits);
+    }
+
+    @Override
+    public Instant keepTimes() {
+        return sale.plan.endsAt();
+    }
+
+    @Override
+    public Optional<Refusal> whyNotChangedTo(SalePlan next) {
+        return sale.status() == SaleStatus.SCHEDULED || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
+                ? Optional.empty()
+                : Refusal.wrongStatus("Customers have seen the plan: only the end, the payment window and the quantity can change");
+    }
+
+    /// A change that also asks for more units is repeated when they have come, so that it has no
+    /// effect if they are refused.
+    @Override
+    public Optional<Refusal> adjustTo(SalePlan next) {
+        if (next.quantity() > sale.plan.quantity()) {
+            return Optional.empty();
+        }
+        if (sale.status() == SaleStatus.OPEN && !pools().closeAt(sale.id, next.endsAt())) {
+            return Refusal.wrongStatus("The release has just ended");
+        }
+        sale.plan = next;
+        return Optional.empty();
+    }
+
+    /// A pool keeps its opening time, which is at most seconds away unless its lottery is wider.
+    @Override
+    public Optional<Refusal> openNow() {
+        if (sale.status() != SaleStatus.OPEN) {
+            sale.opensAt = LockedSale.earlier(sale.opensAt, sale.now);
+            return Optional.empty();
+        }
+        if (sale.opensAt.isAfter(sale.now.plus(sale.context.times().allotmentLead()))) {
+            return Refusal.wrongStatus("Customers have been told until when they can enter the lottery");
+        }
+        return pools().isPaused(sale.id) ? Refusal.wrongStatus("The release is paused; resume it instead") : Optional.empty();
+    }
+
+    @Override
+    public void closeNow() {
+        if (sale.status() == SaleStatus.OPEN) {
+            pools().close(sale.id);
+        }
+    }
+
+    @Override
+    public boolean storesAdmissionsLater() {
+        return true;
+    }
+
+    /// Units that an unpaid order returns later go to the stock.
+    @Override
+    public boolean awaitsOrders() {
+        return sale.records.hasUndecidedOrders();
+    }
+
+    @Override
+    public int free() {
+        return sale.records.unitsLeft().free();
+    }
+
+    /// Redis may have admissions that the database does not know yet.
+    @Override
+    public Optional<Refusal> withdraw(String staff) {
+        return sale.status() == SaleStatus.OPEN || sale.status() == SaleStatus.CLOSING ? Optional.of(new Refusal.StillOpen()) : Optional.empty();
+    }
+
+    private ReleasePools pools() {
+        return sale.context.pools();
+    }
+}

@@ -1,0 +1,51 @@
+package com.winemall.order.sales.core;
+
+import java.util.Optional;
+import com.winemall.order.sales.web.AllocationStatus;
+import com.winemall.contracts.OrderId;
+import java.time.Instant;
+
+/// Why a rule of a sale has changed nothing.
+public sealed interface Refusal {
+
+    record NotOpen(Instant startsAt) implements Refusal {}
+
+    record Ended(Instant endsAt) implements Refusal {}
+
+    /// @param what the status does not allow, as a sentence
+    record WrongStatus(String what) implements Refusal {}
+
+    /// The customer is not on the list, or can only wish.
+    record NoShare() implements Refusal {}
+
+    /// The customer has an unpaid order of the share, or has taken all of it.
+    record TakenBefore(OrderId orderId) implements Refusal {}
+
+    record MoreThanTheShare(int left) implements Refusal {}
+
+    /// The units of an order that has just ended are on their way back.
+    record NotBackYet() implements Refusal {}
+
+    record KeyReused() implements Refusal {}
+
+    /// @param available the most that could be promised
+    record TooFewUnits(int wanted, int available) implements Refusal {}
+
+    /// @param row of the new list, from 0
+    record LessThanTaken(int row, int taken) implements Refusal {}
+
+    record WishGranted() implements Refusal {}
+
+    /// A customer was queued or had an order, even if it has ended since.
+    record HasCustomers() implements Refusal {}
+
+    /// The release may be admitting customers.
+    record StillOpen() implements Refusal {}
+
+    /// An allocation is going to transfer its rest to this release.
+    record IsTransferTarget() implements Refusal {}
+
+    static Optional<Refusal> wrongStatus(String what) {
+        return Optional.of(new WrongStatus(what));
+    }
+}

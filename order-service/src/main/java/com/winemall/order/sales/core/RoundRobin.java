@@ -1,0 +1,40 @@
+package com.winemall.order.sales.core;
+
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+
+/// Deals units to wishes: one to each in their order, then a second one, and so on, so that a large
+/// wish does not take all.
+final class RoundRobin {
+
+    private RoundRobin() {}
+
+    /// @return the units for each wish
+    static int[] deal(int[] wished, int units) {
+        return deal(wished, new int[wished.length], units);
+    }
+
+    /// Goes on where an earlier deal has stopped.
+    ///
+    /// @param granted the units that each wish has already
+    /// @return the further units for each wish
+    static int[] deal(int[] wished, int[] granted, int units) {
+        var dealt = new int[wished.length];
+        var turns =
+                new PriorityQueue<>(
+                        Comparator.<Integer>comparingInt(i -> granted[i] + dealt[i])
+                                .thenComparingInt(i -> i));
+        IntStream.range(0, wished.length).forEach(turns::add);
+        int left = units;
+        while (left > 0 && !turns.isEmpty()) {
+            int next = turns.remove();
+            if (granted[next] + dealt[next] < wished[next]) {
+                dealt[next]++;
+                left--;
+                turns.add(next);
+            }
+        }
+        return dealt;
+    }
+}

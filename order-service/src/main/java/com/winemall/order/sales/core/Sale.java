@@ -1,0 +1,79 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.EventId;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.contracts.WhenOutOfStock;
+/// A limited sale as it is stored. [LockedSale] has the rules that change it.
+///
+/// @param id also names its allotment in product-service, and is the `eventId` of its orders
+/// @param plan has no price until the units are allotted, if they are sold at the list price
+/// @param opensAt the actual start, which an operator may bring forward
+/// @param requests how often it has asked product-service for units; part of each command's id
+/// @param growsTo the larger quantity that it has asked for, until product-service has answered
+/// @param available the units that product-service has for it. Absent while a request is
+///   unanswered, and when the last request for an allotment was granted
+/// @param dueAt when [LockedSale#handleDue] has something to do next
+/// @param deletedAt absent unless it was planned by mistake, and is hidden (ADR 50)
+public record Sale(EventId id, SaleKind kind, SalePlan plan, Leftover leftover, SaleStatus status, Instant opensAt, int requests, @Nullable Integer growsTo, @Nullable Integer available, Offers offers, @Nullable SaleCancellation cancellation, @Nullable Instant dueAt, Instant createdAt, @Nullable Instant deletedAt) {
+
+    /// Creates a sale that has not asked for units yet: see [LockedSale#schedule].
+    public static Sale planned(EventId id, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
+        return new Sale(id, kind, plan, leftover, SaleStatus.SCHEDULED, plan.startsAt(), 0, null, null, Offers.NONE, null, null, now, null);
+    }
+
+    /// Returns how many units it still needs to open, or 0 if that is not known.
+    public int missing() {
+        return available == null || status != SaleStatus.SCHEDULED ? 0 : Math.max(0, plan.quantity() - available);
+    }
+
+    /// Returns whether product-service has not answered its last request for units yet.
+    public boolean awaitsUnits() {
+        return status == SaleStatus.ALLOTTING || growsTo != null || (status == SaleStatus.SCHEDULED && available == null);
+    }
+
+    public boolean isRelease() {
+        return kind == SaleKind.RELEASE;
+    }
+
+    /// Returns who can enter a release when, and have how many units.
+    public Waves waves() {
+        return new Waves(this);
+    }
+
+    /// Returns whether the customers of an allocation can take their shares.
+    public boolean offersShares(Instant now) {
+        return status == SaleStatus.OPEN && offers.sentAt() != null && now.isBefore(plan.endsAt());
+    }
+
+    /// Returns the answer for a customer who is not on the list of an allocation. Before the offers
+    /// are sent, all customers get the same answer, so it does not tell who is on the list.
+    public Refusal refusalWithoutShare(Instant now) {
+        return offers.sentAt() == null && now.isBefore(plan.endsAt()) ? new Refusal.NotOpen(plan.startsAt()) : new Refusal.NoShare();
+    }
+
+    /// Returns the terms of an order that draws from this sale's allotment.
+    public Order.Terms terms(OrderOrigin origin, WhenOutOfStock whenOutOfStock) {
+        return new Order.Terms(origin, whenOutOfStock, id, plan.paymentWindow());
+    }
+
+    /// Returns the merchant's words if the sale was cancelled, and otherwise null.
+    public @Nullable String cancellationMessage() {
+        return cancellation == null ? null : cancellation.message();
+    }
+
+    /// Returns this sale without the due time, which changes often and which only the timer reads.
+    public Sale withoutDueTime() {
+        return new Sale(id, kind, plan, leftover, status, opensAt, requests, growsTo, available, offers, cancellation, null, createdAt, deletedAt);
+    }
+
+    /// What the customers on the list of an allocation were told.
+    ///
+    /// @param sentAt absent until the offers are sent
+    /// @param ticket counts the notices, so that two of them are never taken for the same one
+    public record Offers(@Nullable Instant sentAt, boolean reminded, long ticket) {
+        static final Offers NONE = new Offers(null, false, 0);
+    }
+}

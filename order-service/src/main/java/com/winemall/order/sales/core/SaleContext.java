@@ -1,0 +1,24 @@
+package com.winemall.order.sales.core;
+
+import java.util.Collection;
+import java.time.Instant;
+import java.util.Map;
+import com.winemall.order.orders.core.Order;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderTimes;
+import java.util.function.Supplier;
+import java.util.UUID;
+/// What the rules of a sale are given from outside.
+///
+/// @param now is read after the sale was locked
+/// @param ids for new orders
+public record SaleContext(Instant now, Supplier<UUID> ids, SaleTimes times, OrderTimes orderTimes, ReleasePools pools, UnpaidLimits limits) {
+
+    /// The limit of the units that a customer may have ordered and not paid.
+    @FunctionalInterface
+    public interface UnpaidLimits {
+
+        /// Returns the most units that each of these orders could have.
+        Map<OrderId, Integer> unitsAllowed(Collection<Order> orders);
+    }
+}

@@ -1,0 +1,100 @@
+package com.winemall.order.sales.core;
+
+import java.util.Objects;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.ProductId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the merchant decides about a sale. An allocation has the defaults of the terms that only
+/// releases have: `perCustomer`, `waitingLine`, `arrivalsPerSecond`, `tiers` and `safeguards`.
+///
+/// @param price of one unit in minor units; absent for the list price
+/// @param startsAt planned start
+/// @param perCustomer units that one customer may have, paid or not
+/// @param waitingLine whether customers may queue once the event is sold out
+/// @param arrivalsPerSecond rate of the waiting room; absent for the default
+/// @param tiers empty if it opens to all at once; see [Waves]
+/// @param paymentWindow time to pay for customers who get units from its queue or for a wish;
+///   absent for the shop's
+public record SalePlan(
+        String name,
+        ProductId productId,
+        int quantity,
+        @JsonInclude @Nullable Long price,
+        Instant startsAt,
+        Instant endsAt,
+        int perCustomer,
+        boolean waitingLine,
+        @Nullable Integer arrivalsPerSecond,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Tier> tiers,
+        @Nullable Duration paymentWindow,
+        @JsonIgnore Safeguards safeguards) {
+
+    public static final int QUANTITY_MAX = 1_000_000;
+
+    /// The maximum quantity of an order line.
+    public static final int PER_CUSTOMER_MAX = 999;
+
+    /// Truncates times to microseconds, as the database does.
+    public SalePlan {
+        startsAt = startsAt.truncatedTo(ChronoUnit.MICROS);
+        endsAt = endsAt.truncatedTo(ChronoUnit.MICROS);
+        paymentWindow =
+                paymentWindow == null ? null : paymentWindow.truncatedTo(ChronoUnit.SECONDS);
+        tiers = tiers.stream().map(Tier::inMicros).toList();
+    }
+
+    /// Returns whether one of the terms that only releases have differs from its default.
+    public boolean hasReleaseTerms() {
+        return perCustomer != 1 || waitingLine || arrivalsPerSecond != null || !tiers.isEmpty() || !safeguards.equals(Safeguards.NONE);
+    }
+
+    /// Returns whether an allotment for the other plan also fits this one, once it has grown.
+    boolean canGrowFrom(SalePlan other) {
+        return productId.equals(other.productId) && quantity >= other.quantity && Objects.equals(price, other.price);
+    }
+
+    SalePlan between(Instant start, Instant end) {
+        return new SalePlan(name, productId, quantity, price, start, end, perCustomer, waitingLine, arrivalsPerSecond, tiers, paymentWindow, safeguards);
+    }
+
+    /// Takes over those values of the other plan that can change while a release is open.
+    SalePlan adjustedTo(SalePlan other) {
+        return with(quantity, price, other.endsAt, other.paymentWindow);
+    }
+
+    public SalePlan withQuantity(int units) {
+        return with(units, price, endsAt, paymentWindow);
+    }
+
+    SalePlan pricedAt(long unitPrice) {
+        return with(quantity, unitPrice, endsAt, paymentWindow);
+    }
+
+    /// Fills in the shop's payment window, unless the plan has its own.
+    public SalePlan orPayableWithin(Duration ofShop) {
+        return paymentWindow == null ? with(quantity, price, endsAt, ofShop) : this;
+    }
+
+    private SalePlan with(
+            int units, @Nullable Long nextPrice, Instant end, @Nullable Duration window) {
+        return new SalePlan(
+                name,
+                productId,
+                units,
+                nextPrice,
+                startsAt,
+                end,
+                perCustomer,
+                waitingLine,
+                arrivalsPerSecond,
+                tiers,
+                window,
+                safeguards);
+    }
+}

@@ -1,0 +1,54 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import com.winemall.contracts.OrderId;
+import java.util.Set;
+import java.util.UUID;
+/// What is stored about one sale outside its own row. The rules read only what they need.
+public interface SaleRecords {
+
+    /// Returns the whole list of an allocation, with its orders.
+    Holdings holdings();
+
+    /// Returns one customer's part of the list of an allocation.
+    Holdings holdingsOf(CustomerId customer);
+
+    /// Returns whether a customer was ever queued or had an order.
+    boolean hasCustomers();
+
+    /// Returns the customers who were admitted, queued or offered a share, ordered by their ids.
+    ///
+    /// @param after null for the first ones
+    List<CustomerId> participants(@Nullable UUID after, int max);
+
+    /// Returns whether an allocation is going to transfer its rest to this sale.
+    boolean isTransferTarget();
+
+    /// Reads the status of another sale without locking it.
+    SaleStatus statusOf(EventId other);
+
+    /// Returns whether the saga may still reserve units for an order of this sale.
+    boolean hasUndecidedOrders();
+
+    /// Returns orders that can be cancelled now, and whose cancellation was not requested before.
+    Set<OrderId> cancellableOrders(int max);
+
+    OrderCounts orderCounts();
+
+    /// Counts the units of an ended release that no order has.
+    UnitsLeft unitsLeft();
+
+    /// Locks the oldest wishes of a release that have not had their turn, if their customers still
+    /// have an order of the release.
+    List<Wish> lockNextWishes(int max);
+
+    /// @param open orders that have neither ended nor left the shop
+    /// @param sent orders that were shipped or collected, and cannot be cancelled
+    record OrderCounts(int open, int cancelled, List<OrderId> sent) {}
+
+    /// @param mayGrow whether orders are unpaid, or are giving their units back
+    record UnitsLeft(int free, boolean mayGrow) {}
+}

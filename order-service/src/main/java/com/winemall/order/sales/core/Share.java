@@ -1,0 +1,48 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+
+/// A row of an allocation's list.
+///
+/// @param position in the merchant's list, which is the order of the wishes
+/// @param quantity units that are the customer's until the end; 0 if the customer can only wish
+/// @param wished units beyond these
+/// @param declined whether the customer has said no to what is not taken
+/// @param removed whether the customer was taken off the list, and only keeps what was ordered
+/// @param hasLeft whether the account was closed
+public record Share(
+        CustomerId customerId,
+        int position,
+        int quantity,
+        int wished,
+        boolean declined,
+        boolean removed,
+        boolean hasLeft) {
+
+    static Share of(CustomerId customer, int position, int quantity) {
+        return new Share(customer, position, quantity, 0, false, false, false);
+    }
+
+    /// A customer who has declined is asked again about another quantity.
+    Share listed(int at, int units) {
+        return new Share(
+                customerId, at, units, wished, declined && units == quantity, false, hasLeft);
+    }
+
+    /// @param taken the units in the customer's orders
+    Share unlisted(int at, int taken) {
+        return new Share(customerId, at, taken, 0, false, true, hasLeft);
+    }
+
+    public Share ofFormerCustomer() {
+return new Share(customerId, position, quantity, wished, declined, removed, true);
+}
+
+Share wishing(int units) {
+        return new Share(customerId, position, quantity, units, declined, removed, hasLeft);
+    }
+
+    Share declining(boolean declines) {
+        return new Share(customerId, position, quantity, wished, declines, removed, hasLeft);
+    }
+}

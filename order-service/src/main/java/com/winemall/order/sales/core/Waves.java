@@ -1,0 +1,76 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.firstcome.Wave;
+import com.winemall.firstcome.Wave.Kept;
+import com.winemall.tokens.Grade;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Who can enter a release when, and have how many units. A customer in two tiers has the
+/// earlier opening and the higher limit, not the sum.
+///
+/// @param release its tiers are in the order of their openings; the last is for all customers
+public record Waves(Sale release) {
+
+    /// Units that are kept for tiers that have not opened yet.
+    public long keptAt(Instant now) {
+        return kept().stream()
+                .filter(kept -> now.isBefore(kept.until()))
+                .findFirst()
+                .map(Kept::units)
+                .orElse(0L);
+    }
+
+    /// Null if the release opens to all at once.
+    public @Nullable Wave of(Grade customer) {
+        return tiers().isEmpty()
+                ? null
+                : new Wave(perCustomer(customer), opensTo(customer), kept());
+    }
+
+    public Instant opensTo(Grade customer) {
+        return tiers().stream()
+                .filter(tier -> tier.includes(customer))
+                .findFirst()
+                // An operator may have opened the release before its first tier.
+                .filter(tier -> !tier.equals(tiers().getFirst()))
+                .map(Tier::opensAt)
+                .orElse(release.opensAt());
+    }
+
+    public int perCustomer(Grade customer) {
+        return highestLimit(tier -> tier.includes(customer));
+    }
+
+    public int perCustomerMax() {
+        return highestLimit(_ -> true);
+    }
+
+    private int highestLimit(Predicate<Tier> which) {
+        int ofRelease = release.plan().perCustomer();
+        return tiers().stream()
+                .filter(which)
+                .mapToInt(tier -> Objects.requireNonNullElse(tier.perCustomer(), ofRelease))
+                .max()
+                .orElse(ofRelease);
+    }
+
+    private List<Kept> kept() {
+        List<Kept> all = new ArrayList<>();
+        long rest = release.plan().quantity();
+        for (int i = 1; i < tiers().size(); i++) {
+            var quantity = tiers().get(i - 1).quantity();
+            rest = quantity == null ? 0 : Math.max(0, rest - quantity);
+            all.add(new Kept(tiers().get(i).opensAt(), rest));
+        }
+        return all;
+    }
+
+    private List<Tier> tiers() {
+        return release.plan().tiers();
+    }
+}

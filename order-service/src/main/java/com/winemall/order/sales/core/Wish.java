@@ -1,0 +1,26 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A customer of a release would like more units than the release allows.
+///
+/// @param granted units that were granted; absent until then
+/// @param orderId of the granted units
+public record Wish(
+        UUID id,
+        EventId eventId,
+        CustomerId customerId,
+        int quantity,
+        Instant wishedAt,
+        @Nullable Integer granted,
+        @Nullable OrderId orderId) {
+
+    public Wish granted(int units, OrderId order) {
+        return new Wish(id, eventId, customerId, quantity, wishedAt, units, order);
+    }
+}

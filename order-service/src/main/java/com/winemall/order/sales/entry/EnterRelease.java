@@ -1,0 +1,28 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.order.sales.core.Sale;
+import com.winemall.contracts.CustomerId;
+import com.winemall.tokens.AccountPeriod;
+import com.winemall.tokens.Grade;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// A customer's request for units of a release.
+///
+/// @param grade decides about the tier, if the release has any
+/// @param period which releases the account counts in
+/// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
+///   say
+/// @param key a repeated request with the same key gets the same answer
+/// @param ticket from the waiting room
+/// @param arrivedAt at the gateway; null for now
+public record EnterRelease(
+        Sale release,
+        CustomerId customerId,
+        Grade grade,
+        AccountPeriod period,
+        @Nullable Instant confirmedAt,
+        int quantity,
+        @Nullable String key,
+        @Nullable String ticket,
+        @Nullable Instant arrivedAt) {}

@@ -1,0 +1,201 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.Sales;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.EntryDecided;
+import com.winemall.firstcome.AdmissionResult;
+import com.winemall.firstcome.AdmissionService;
+import com.winemall.firstcome.Arrival;
+import com.winemall.firstcome.Attempt;
+import com.winemall.starter.FreshIds;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Admits customers to releases. A refusal needs no database, unless the release is for earlier
+/// buyers: eligibility is checked first, and Redis decides the rest.
+@Component
+public class EnterReleaseHandler {
+
+    private static final String INELIGIBLE = "ineligible";
+
+    private final Buyers buyers;
+    private final AdmissionService admissions;
+    private final EntryResults results;
+
+    private final FreshIds ids;
+    private final Clock clock;
+
+    EnterReleaseHandler(
+            Buyers buyers,
+            AdmissionService admissions,
+            EntryResults results,
+            FreshIds ids,
+            Clock clock) {
+        this.buyers = buyers;
+        this.admissions = admissions;
+        this.results = results;
+
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Waits until the entry is decided.
+    ///
+    /// @return empty if the customer is not eligible
+    public Optional<AdmissionResult> handle(EnterRelease entry) {
+        return forPool(List.of(entry)).test(entry)
+                ? Optional.of(
+                        told(entry, admissions.enter(entry.release().id().value(), arrival(entry))))
+                : refuse(entry);
+    }
+
+    /// Decides about entries of one release together, in their order.
+    ///
+    /// @return one for each entry; empty if its customer is not eligible
+    public List<Optional<Attempt>> handleAll(EventId release, List<EnterRelease> entries) {
+        var isForPool = forPool(entries);
+        var arrivals = entries.stream().filter(isForPool).map(this::arrival).toList();
+        var attempts = admissions.attempt(release.value(), arrivals).iterator();
+        return entries.stream()
+                .map(entry ->
+                        isForPool.test(entry)
+                                ? Optional.of(told(entry, attempts.next()))
+                                : refuse(entry).<Attempt>map(Attempt.Decided::new))
+                .toList();
+    }
+
+    /// Tells which of these entries of one release go on to its pool.
+    private Predicate<EnterRelease> forPool(List<EnterRelease> entries) {
+        var earlier = earlierBuyers(entries);
+        return entry ->
+                entry.release().status() == SaleStatus.OPEN
+                        && isEligible(entry)
+                        && (isAccountAdmitted(entry) || earlier.contains(entry.customerId()));
+    }
+
+    private static boolean isAccountAdmitted(EnterRelease entry) {
+        return entry.release().plan().safeguards().admitsAccount(entry.confirmedAt());
+    }
+
+    /// Asks only about customers whose entry depends on it.
+    private Set<CustomerId> earlierBuyers(List<EnterRelease> entries) {
+        var asked =
+                entries.stream()
+                        .filter(it ->
+                                it.release().plan().safeguards().boughtBefore() != null
+                                        && !isAccountAdmitted(it))
+                        .map(EnterRelease::customerId)
+                        .toList();
+        return asked.isEmpty()
+                ? Set.of()
+                : buyers.whoBoughtBefore(entries.getFirst().release().createdAt(), asked);
+    }
+
+    /// Returns empty if the release is open, and the customer is not eligible.
+    private Optional<AdmissionResult> refuse(EnterRelease entry) {
+        var status = entry.release().status();
+        if (status == SaleStatus.OPEN) {
+            admissions.count(entry.release().id().value(), INELIGIBLE);
+            results.publish(result(entry, EntryOutcome.INELIGIBLE, null));
+            return Optional.empty();
+        }
+        return Optional.of(
+                told(
+                        entry,
+                        status.isOver()
+                                ? new AdmissionResult.Closed()
+                                : new AdmissionResult.NotOpen()));
+    }
+
+    private Attempt told(EnterRelease entry, Attempt attempt) {
+        return attempt instanceof Attempt.Decided(var answer)
+                ? new Attempt.Decided(told(entry, answer))
+                : attempt;
+    }
+
+    /// A second account of one person does not count in releases that opened before its period.
+private static boolean isEligible(EnterRelease entry) {
+return entry.period().includes(entry.release().opensAt());
+}
+
+    private Arrival arrival(EnterRelease entry) {
+        return new Arrival(
+                entry.customerId().value(),
+                ids.next(),
+                entry.key(),
+                entry.quantity(),
+                entry.ticket(),
+                entry.release().waves().of(entry.grade()),
+                entry.arrivedAt(),
+                entry.release().plan().safeguards().lottery());
+    }
+
+    /// What the customer is told, which is also published.
+    private AdmissionResult told(EnterRelease entry, AdmissionResult decided) {
+        var answer =
+                decided instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : decided;
+        var outcome = outcome(answer);
+        if (outcome != null) {
+            results.publish(result(entry, outcome, answer));
+        }
+        return answer;
+    }
+
+    /// Repeats the answer to a request whose first answer was lost before the release ended.
+    private AdmissionResult answerBeforeTheEnd(EnterRelease entry) {
+        if (entry.key() == null) {
+            return new AdmissionResult.Closed();
+        }
+        return switch (admissions.status(entry.release().id().value(), entry.customerId().value())) {
+            case AdmissionResult.Admitted(var admission, var again)
+                    when entry.key().equals(admission.request()) ->
+                    admission.quantity() == entry.quantity()
+                            ? new AdmissionResult.Admitted(admission, again)
+                            : new AdmissionResult.KeyReused();
+            case AdmissionResult.NotReady notReady -> notReady;
+            default -> new AdmissionResult.Closed();
+        };
+    }
+
+    private EntryDecided result(
+            EnterRelease entry, EntryOutcome outcome, @Nullable AdmissionResult answer) {
+        var admission =
+                answer instanceof AdmissionResult.Admitted(var admitted, _) ? admitted : null;
+        return new EntryDecided(
+                entry.release().id(),
+                entry.customerId(),
+                outcome.name(),
+                admission == null ? null : new OrderId(admission.reference()),
+                admission == null ? null : admission.number(),
+                clock.instant());
+    }
+
+    /// The result to publish; null if the request changed nothing.
+    private static @Nullable EntryOutcome outcome(AdmissionResult answer) {
+        return switch (answer) {
+            case AdmissionResult.Admitted(_, var again) -> again ? null : EntryOutcome.ADMITTED;
+            case AdmissionResult.Waiting(_, var again) -> again ? null : EntryOutcome.WAITING;
+            case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;
+            case AdmissionResult.SoldOut _ -> EntryOutcome.SOLD_OUT;
+            case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.EVENT_NOT_OPEN;
+            case AdmissionResult.Closed _ -> EntryOutcome.EVENT_CLOSED;
+            case AdmissionResult.InWaitingRoom _,
+                    AdmissionResult.InLottery _,
+                    AdmissionResult.TooMany _,
+                    AdmissionResult.KeyReused _,
+                    AdmissionResult.UnknownTicket _,
+                    AdmissionResult.NotReady _,
+                    AdmissionResult.Refused _ ->
+                    null;
+        };
+    }
+}

@@ -1,0 +1,180 @@
+package com.winemall.order.sales.entry;
+
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.EntryDecided;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.Paging;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Repository;
+
+/// The table `event_entry`, and the customers who hold units of an event.
+@Repository
+public class EntryHistory {
+
+    private static final String KEPT_AFTER_THE_END = "30 days";
+    private static final int DELETED_AT_ONCE = 10_000;
+
+    private final JdbcClient jdbc;
+    private final FreshIds ids;
+
+    EntryHistory(JdbcClient jdbc, FreshIds ids) {
+        this.jdbc = jdbc;
+        this.ids = ids;
+    }
+
+    /// Keeps the first result of each kind that a customer got. Results may arrive again.
+    void add(List<EntryDecided> results) {
+        jdbc.sql(
+                        """
+                        insert into event_entry (
+                            id, event_id, customer_id, outcome, order_id, number, decided_at)
+                        select id, event_id, customer_id, outcome, order_id, number, decided_at
+                        from unnest(
+                                 :ids::uuid[], :events::uuid[], :customers::uuid[],
+                                 :outcomes::text[], :orders::uuid[], :numbers::bigint[],
+                                 :times::timestamptz[])
+                             as result (id, event_id, customer_id, outcome, order_id, number,
+                                        decided_at)
+                        on conflict on constraint event_entry_once do nothing
+                        """)
+                .param("ids", texts(results, _ -> ids.next()))
+                .param("events", texts(results, EntryDecided::eventId))
+                .param("customers", texts(results, EntryDecided::customerId))
+                .param("outcomes", texts(results, EntryDecided::outcome))
+                .param("orders", texts(results, EntryDecided::orderId))
+                .param("numbers", texts(results, EntryDecided::number))
+                .param("times", texts(results, EntryDecided::decidedAt))
+                .update();
+    }
+
+    /// The newest first.
+    ///
+    /// @param outcome null for all
+    public List<PastEntry> page(EventId event, @Nullable EntryOutcome outcome, Paging paging) {
+        return jdbc.sql(
+                        """
+                        select id, customer_id, outcome, order_id, number, decided_at as at
+                        from event_entry
+                        where event_id = :event
+                          and (:outcome::text is null or outcome = :outcome)
+                          and (:after::uuid is null or id < :after::uuid)
+                        order by id desc
+                        offset :offset
+                        limit :size
+                        """)
+                .param("event", event.value())
+                .param("outcome", outcome == null ? null : outcome.name())
+                .param("after", paging.after())
+                .param("offset", paging.offset())
+                .param("size", paging.size())
+                .query(new SimplePropertyRowMapper<>(PastEntry.class))
+                .list();
+    }
+
+    public long count(EventId event, @Nullable EntryOutcome outcome) {
+        return jdbc.sql(
+                        """
+                        select count(*)
+                        from event_entry
+                        where event_id = :event
+                          and (:outcome::text is null or outcome = :outcome)
+                        """)
+                .param("event", event.value())
+                .param("outcome", outcome == null ? null : outcome.name())
+                .query(Long.class)
+                .single();
+    }
+
+    /// Customers whose bottles are set aside and not paid for, in the order of their numbers.
+    ///
+    /// @param paging its `after` is the id of a holder's order
+    public List<Holder> holders(EventId event, Paging paging) {
+        return jdbc.sql(
+                        """
+                        select place.number, place.person as customer_id,
+                               place.reference as order_id, place.quantity,
+                               sale_order.status as order_status,
+                               place.admitted_at as since, sale_order.payment_due_at
+                        from place
+                        join sale_order on sale_order.id = place.reference
+                        where place.pool_id = :event
+                          and place.state = 'ADMITTED'
+                          and (:after::uuid is null
+                               or place.number > (select number
+                                                  from place
+                                                  where reference = :after::uuid))
+                        order by place.number
+                        offset :offset
+                        limit :size
+                        """)
+                .param("event", event.value())
+                .param("after", paging.after())
+                .param("offset", paging.offset())
+                .param("size", paging.size())
+                .query(new SimplePropertyRowMapper<>(Holder.class))
+                .list();
+    }
+
+    public long countHolders(EventId event) {
+        return jdbc.sql(
+                        """
+                        select count(*) from place where pool_id = :event and state = 'ADMITTED'
+                        """)
+                .param("event", event.value())
+                .query(Long.class)
+                .single();
+    }
+
+    /// Deletes the entries of events that ended long ago.
+    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
+    public void deleteOld() {
+        int deleted;
+        do {
+            deleted =
+                    jdbc.sql(
+                                    """
+                                    delete from event_entry
+                                    where ctid = any(array(
+                                        select entry.ctid
+                                        from sale
+                                        join event_entry entry on entry.event_id = sale.id
+                                        where sale.ends_at < now() - :kept::interval
+                                        limit :max))
+                                    """)
+                            .param("kept", KEPT_AFTER_THE_END)
+                            .param("max", DELETED_AT_ONCE)
+                            .update();
+        } while (deleted == DELETED_AT_ONCE);
+    }
+
+    /// @param outcome text, because a newer version of this service may have written others
+    /// @param number position among the admitted customers, from 1
+    public record PastEntry(
+            UUID id,
+            CustomerId customerId,
+            String outcome,
+            @Nullable OrderId orderId,
+            @Nullable Long number,
+            Instant at) {}
+
+    /// @param since when the customer was admitted
+    /// @param paymentDueAt absent until the saga has decided
+    public record Holder(
+            long number,
+            CustomerId customerId,
+            OrderId orderId,
+            int quantity,
+            String orderStatus,
+            Instant since,
+            @Nullable Instant paymentDueAt) {}
+}

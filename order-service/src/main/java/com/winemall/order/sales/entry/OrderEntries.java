@@ -1,0 +1,58 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.sales.Wishes;
+import com.winemall.firstcome.Admissions;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.OrderBatchListener;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
+/// What becomes of an order changes its admission to the release, or the wish that it was for. An
+/// admission's reference is the order's id.
+@Component
+class OrderEntries implements OrderBatchListener {
+
+    private final Admissions admissions;
+    private final Wishes wishes;
+
+    OrderEntries(Admissions admissions, Wishes wishes) {
+        this.admissions = admissions;
+        this.wishes = wishes;
+    }
+
+    @Override
+    public void stored(OrderBatch batch) {
+        var sold = references(batch.paid(), _ -> true);
+        if (!sold.isEmpty()) {
+            admissions.sell(sold, "paid");
+        }
+        var undone = batch.undone();
+        release(undone, order -> order.status() == OrderStatus.TIMEOUT, "timedOut");
+        release(undone, order -> order.status() != OrderStatus.TIMEOUT, "cancelled");
+        var notGranted = undone.stream().filter(order -> order.origin() == OrderOrigin.WISH && order.wasRefused()).map(Order::id).toList();
+        if (!notGranted.isEmpty()) {
+            wishes.reopen(notGranted);
+        }
+    }
+
+    private void release(Collection<Order> undone, Predicate<Order> which, String code) {
+        var released = references(undone, which);
+        if (!released.isEmpty()) {
+            admissions.release(released, code);
+        }
+    }
+
+    private static List<UUID> references(Collection<Order> orders, Predicate<Order> which) {
+        return orders.stream()
+                .filter(order -> order.eventId() != null)
+                .filter(which)
+                .map(order -> order.id().value())
+                .toList();
+    }
+}

@@ -1,0 +1,45 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.order.sales.Sales;
+import com.winemall.firstcome.PoolAudit;
+import com.winemall.firstcome.PoolAudits;
+import com.winemall.starter.audit.Check;
+import com.winemall.starter.audit.Comparison;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+
+/// Compares the unit counts of open releases in Redis with those in the database.
+@Component
+class PoolDrift implements Comparison {
+
+    private static final String NAME =
+            "Redis and PostgreSQL agree on the units of every open event";
+
+    private final Sales sales;
+    private final PoolAudits audits;
+
+    PoolDrift(Sales sales, PoolAudits audits) {
+        this.sales = sales;
+        this.audits = audits;
+    }
+
+    @Override
+    public Check compare() {
+        try {
+            var drifting =
+                    sales.withOpenPools().stream()
+                            .flatMap(release -> audits.audit(release.id().value()).stream())
+                            .filter(audit -> audit.drift() != 0)
+                            .map(PoolDrift::text)
+                            .toList();
+            return Check.of(NAME, drifting, drifting.size());
+        } catch (DataAccessException e) {
+            return new Check(NAME, false, "cannot be checked: " + e.getMessage());
+        }
+    }
+
+    private static String text(PoolAudit audit) {
+        return "%s differs by %d: %s, %s"
+                .formatted(audit.poolId(), audit.drift(), audit.redis(), audit.database());
+    }
+}

@@ -1,0 +1,210 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.order.orders.Buyers;
+import org.springframework.beans.factory.ObjectProvider;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.Sales;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topic;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.EntryDecided;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.QueueEvent.QueueClosed;
+import com.winemall.contracts.order.QueueEvent.QueueJoined;
+import com.winemall.firstcome.Admission;
+import com.winemall.firstcome.PoolOwner;
+import com.winemall.firstcome.QueuePosition;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.live.CustomerUpdate;
+import com.winemall.order.live.Frame;
+import com.winemall.order.live.LiveBroadcast;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.messaging.Outgoing;
+import com.winemall.starter.outbox.Outbox;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Places an order for each admission to a release, in the transaction that stores the
+/// admission.
+@Component
+class ReleaseAdmissions implements PoolOwner {
+
+    private static final Logger log = LoggerFactory.getLogger(ReleaseAdmissions.class);
+
+    private final SaleCache cache;
+    private final Sales sales;
+    private final ObjectProvider<SaleChanges> changes;
+private final Buyers buyers;
+    private final OrderBatches orders;
+    private final EntryResults results;
+    private final LiveBroadcast broadcast;
+    private final Outbox outbox;
+
+    private final OrderTimes times;
+    private final Clock clock;
+
+    ReleaseAdmissions(
+            SaleCache cache,
+            Sales sales,
+            ObjectProvider<SaleChanges> changes, Buyers buyers,
+            OrderBatches orders,
+            EntryResults results,
+            LiveBroadcast broadcast,
+            Outbox outbox,
+            OrderTimes times,
+            Clock clock) {
+        this.cache = cache;
+        this.sales = sales;
+        // It is looked up late, because it needs the pools, which need this owner.
+this.changes = changes;
+this.buyers = buyers;
+        this.orders = orders;
+        this.results = results;
+        this.broadcast = broadcast;
+        this.outbox = outbox;
+
+        this.times = times;
+        this.clock = clock;
+    }
+
+    /// Refuses customers who have deleted their accounts, for example while they were in a lottery.
+    @Override
+    public Map<Admission, String> admitted(List<Admission> all) {
+        var former =
+                buyers.whoLeft(
+                        all.stream().map(it -> new CustomerId(it.person())).toList());
+        Map<Admission, String> refused =
+                all.stream()
+                        .filter(it -> former.contains(new CustomerId(it.person())))
+                        .collect(Collectors.toMap(it -> it, _ -> "FORMER_CUSTOMER"));
+        var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
+        var now = clock.instant();
+        orders.place(admissions.stream().map(admission -> order(admission, now)).toList());
+        // The others were admitted at once and got the result in the response.
+        var served = admissions.stream().filter(Admission::fromQueue).toList();
+        tell(served, "ADMITTED", now);
+        AfterCommit.run(
+                () -> served.forEach(admission -> results.publish(admission(admission, now))));
+        return refused;
+    }
+
+    private Order order(Admission admission, Instant now) {
+        var release = releaseOf(admission.poolId());
+        var terms = admission.fromQueue() ? release.terms(OrderOrigin.QUEUE, WhenOutOfStock.RESERVE) : release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL);
+return Order.ofSale(new OrderId(admission.reference()), new CustomerId(admission.person()), LineItem.ordered(release.plan().productId(), admission.quantity(), null), terms, times, now);
+    }
+
+    private static EntryDecided admission(Admission admission, Instant now) {
+        return new EntryDecided(
+                new EventId(admission.poolId()),
+                new CustomerId(admission.person()),
+                EntryOutcome.ADMITTED.name(),
+                new OrderId(admission.reference()),
+                admission.number(),
+                now);
+    }
+
+    @Override
+    public void joined(List<QueuePosition> people) {
+        var now = clock.instant();
+        outbox.addAfterRush(
+                people.stream()
+                        .map(it ->
+                                SaleChanges.outgoing(
+                                        new QueueJoined(
+                                                new EventId(it.poolId()),
+                                                new CustomerId(it.person()),
+                                                it.ticket(),
+                                                releaseOf(it.poolId()).plan().name(),
+                                                it.position(),
+                                                now)))
+                        .toList());
+    }
+
+    @Override
+    public void unserved(List<Admission> admissions) {
+        var now = clock.instant();
+        // The customers of a cancelled release get a mail about that instead. The cache may not know of it yet.
+var cancelled = admissions.stream().map(Admission::poolId).distinct().filter(it -> sales.find(new EventId(it)).orElseThrow().cancellation() != null).collect(Collectors.toSet());
+outbox.add(
+                admissions.stream()
+                        .filter(it -> !cancelled.contains(it.poolId()))
+                        .map(it ->
+                                SaleChanges.outgoing(
+                                        new QueueClosed(
+                                                new EventId(it.poolId()),
+                                                new CustomerId(it.person()),
+                                                it.ticket(),
+                                                releaseOf(it.poolId()).plan().name(),
+                                                now)))
+                        .toList());
+        left(admissions);
+    }
+
+    
+
+    private Sale releaseOf(UUID poolId) {
+        return cache.find(new EventId(poolId)).orElseThrow();
+    }
+
+    @Override
+    public void left(List<Admission> admissions) {
+        tell(admissions, "LEFT", clock.instant());
+    }
+
+    @Override
+    public void moved(List<QueuePosition> head, Instant at) {
+        broadcast.announce(
+                head.stream()
+                        .map(it -> update(it.poolId(), it.person(), "WAITING", it.position(), at))
+                        .toList());
+    }
+
+    private void tell(List<Admission> admissions, String status, Instant now) {
+        broadcast.announce(
+                admissions.stream()
+                        .map(it -> update(it.poolId(), it.person(), status, null, now))
+                        .toList());
+    }
+
+    private static CustomerUpdate update(
+            UUID poolId, UUID person, String status, @Nullable Long position, Instant now) {
+        return new CustomerUpdate(
+                new CustomerId(person),
+                ChronoUnit.MICROS.between(Instant.EPOCH, now),
+                new Frame(Frame.Kind.QUEUE, poolId, status, null, position, now));
+    }
+
+    @Override
+    public void settling(UUID poolId) {
+        changes.getObject().beforeSettling(new EventId(poolId));
+    }
+
+    @Override
+    public void settled(UUID poolId, long withdrawn) {
+        var id = new EventId(poolId);
+        changes.getObject().admissionsStored(id);
+        log.atInfo()
+                .addKeyValue("eventId", id)
+                .addKeyValue("withdrawn", withdrawn)
+                .log("all admissions stored");
+    }
+}

@@ -1,0 +1,77 @@
+package com.winemall.order.sales.persistence;
+
+import com.winemall.starter.audit.Invariant;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Compares allocations with their lists, logs and orders. All change in one transaction, so these
+/// checks need no grace period.
+@Configuration(proxyBeanMethods = false)
+class AllocationInvariants {
+
+    /// The entries of the log whose orders may have units.
+    private static final String DRAWN =
+            """
+            with drawn as (
+                select log.allocation_id, log.customer_id, log.action, log.quantity
+                from allocation_log log
+                join sale_order on sale_order.id = log.order_id
+                where has_units)
+            """;
+
+    @Bean
+    Invariant allocationsPromiseNoMoreThanTheyHave() {
+        return new Invariant(
+                "no allocation has promised or sold more units than it has",
+                DRAWN
+                        + """
+                        select id || ' has ' || quantity || ', its list ' || listed
+                               || ', given by hand ' || given || ', its orders ' || ordered
+                        from sale as allocation
+                        cross join lateral (
+                            select coalesce(sum(quantity), 0) as listed
+                            from allocation_share
+                            where allocation_id = allocation.id) as list
+                        cross join lateral (
+                            select coalesce(sum(quantity), 0) as ordered,
+                                   coalesce(sum(quantity) filter (where action = 'GIVEN'), 0)
+                                       as given
+                            from drawn
+                            where allocation_id = allocation.id) as orders
+                        where greatest(listed, ordered) > quantity
+                           or status = 'OPEN' and listed + given > quantity
+                        """);
+    }
+
+    @Bean
+    Invariant noCustomerHasMoreThanShareAndWish() {
+        return new Invariant(
+                "no customer has taken more of an allocation than the share, or got more than the"
+                        + " wish",
+                DRAWN
+                        + """
+                        select allocation_id || ': ' || customer_id || ' has ' || action || ' '
+                               || sum(drawn.quantity)
+                        from drawn
+                        left join allocation_share share using (allocation_id, customer_id)
+                        where action <> 'GIVEN'
+                        group by allocation_id, customer_id, action, share.quantity, share.wished
+                        having sum(drawn.quantity)
+                               > coalesce(case action when 'TAKEN' then share.quantity
+                                                      else share.wished end, 0)
+                        """);
+    }
+
+    @Bean
+    Invariant theLogOfAnAllocationIsComplete() {
+        return new Invariant(
+                "the log of an allocation has every order of it", """
+                select sale_order.id || ' of ' || event_id || ' is not in the log'
+                from sale_order join sale on sale.id = event_id
+                where kind = 'ALLOCATION'
+                  and not exists (select from allocation_log
+                                  where order_id = sale_order.id and allocation_id = event_id
+                                    and customer_id = sale_order.customer_id)
+                """);
+}
+}

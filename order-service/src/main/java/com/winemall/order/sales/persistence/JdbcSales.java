@@ -1,0 +1,241 @@
+package com.winemall.order.sales.persistence;
+
+import java.util.function.Function;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.SaleCancellation;
+import com.winemall.order.sales.core.SaleEffects;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SaleRecords;
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.seconds;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.jdbc.SqlTable.column;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.SaleTimes;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Tier;
+import com.winemall.starter.jdbc.SqlTable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+@Repository
+class JdbcSales implements Sales {
+
+    
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final TypeReference<List<Tier>> TIERS = new TypeReference<>() {};
+
+    private static final SqlTable<Sale> TABLE =
+            new SqlTable<>(
+                    "sale",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Sale::id),
+                            column("kind", "text", Sale::kind),
+column("name", "text", it -> it.plan().name()),
+                            column("product_id", "uuid", it -> it.plan().productId()),
+                            column("quantity", "integer", it -> it.plan().quantity()),
+                            column("price", "bigint", it -> it.plan().price()),
+                            column("starts_at", "timestamptz", it -> it.plan().startsAt()),
+                            column("ends_at", "timestamptz", it -> it.plan().endsAt()),
+                            column("per_customer", "integer", it -> it.plan().perCustomer()),
+                            column("waiting_line", "boolean", it -> it.plan().waitingLine()),
+                            column(
+                                    "arrivals_per_second",
+                                    "integer",
+                                    it -> it.plan().arrivalsPerSecond()),
+                            column("tiers", "jsonb", it -> json(it.plan().tiers())),
+                            column(
+                                    "payment_window_seconds",
+                                    "bigint",
+                                    it -> seconds(it.plan().paymentWindow())),
+                            column(
+                                    "lottery_seconds",
+                                    "bigint",
+                                    it -> seconds(it.plan().safeguards().lotteryWindow())),
+                            column(
+                                    "confirmed_before",
+                                    "timestamptz",
+                                    it -> it.plan().safeguards().confirmedBefore()),
+                            column(
+                                    "bought_before",
+                                    "boolean",
+                                    it -> it.plan().safeguards().boughtBefore() != null),
+                            column(
+                                    "reviewed",
+                                    "boolean",
+                                    it -> it.plan().safeguards().reviewed() != null),
+                            column("status", "text", Sale::status),
+                            column("opens_at", "timestamptz", Sale::opensAt),
+                            column("leftover", "text", it -> it.leftover().to()),
+column("transfer_to", "uuid", it -> it.leftover().releaseId()),
+column("requests", "integer", Sale::requests),
+column("grows_to", "integer", Sale::growsTo),
+column("available", "integer", Sale::available),
+column("offered_at", "timestamptz", it -> it.offers().sentAt()),
+column("reminded", "boolean", it -> it.offers().reminded()),
+column("ticket", "bigint", it -> it.offers().ticket()),
+column("cancellation_message", "text", Sale::cancellationMessage),
+column("cancelled_at", "timestamptz", ofCancellation(SaleCancellation::requestedAt)),
+column("told_until", "uuid", ofCancellation(SaleCancellation::toldUntil)),
+column("told", "integer", it -> it.cancellation() == null ? 0 : it.cancellation().told()),
+column("cancellation_due_at", "timestamptz", ofCancellation(SaleCancellation::dueAt)),
+column("due_at", "timestamptz", Sale::dueAt),
+column("created_at", "timestamptz", Sale::createdAt),
+column("deleted_at", "timestamptz", Sale::deletedAt)));
+
+    private static final String SELECT = "select " + TABLE.names() + " from sale ";
+
+    private final JdbcClient jdbc;
+    private final JdbcAllocations allocations;
+    private final JdbcWishes wishes;
+
+    JdbcSales(JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes) {
+        this.jdbc = jdbc;
+        this.allocations = allocations;
+        this.wishes = wishes;
+    }
+
+    private static Function<Sale, @Nullable Object> ofCancellation(Function<SaleCancellation, @Nullable Object> field) {
+        return sale -> sale.cancellation() == null ? null : field.apply(sale.cancellation());
+    }
+
+    @Override
+    public void store(Sale sale) {
+        TABLE.store(jdbc, List.of(sale));
+    }
+
+    @Override
+    public void store(EventId id, SaleEffects effects) {
+        allocations.store(id, effects);
+        wishes.storeDecided(effects.wishes());
+    }
+
+    @Override
+    public List<Sale> lock(Set<EventId> ids) {
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update").param("ids", texts(ids, EventId::value)).query(JdbcSales::sale).list();
+    }
+
+    @Override
+    public List<Sale> lockDue(Instant now, int max) {
+        return jdbc.sql(SELECT + """
+                                where least(due_at, cancellation_due_at) <= :now
+                                order by least(due_at, cancellation_due_at)
+                                limit :max
+                                for no key update skip locked
+                                """)
+                .param("now", utc(now)).param("max", max).query(JdbcSales::sale).list();
+    }
+
+    @Override
+    public Optional<Sale> lockShare(EventId id, CustomerId customer) {
+        var sale = jdbc.sql(SELECT + "where id = :id for share").param("id", id.value()).query(JdbcSales::sale).optional();
+        allocations.lockShare(id, customer);
+        return sale;
+    }
+
+    @Override
+    public Optional<Sale> find(EventId id) {
+        return jdbc.sql(SELECT + "where id = :id").param("id", id.value()).query(JdbcSales::sale).optional();
+    }
+
+    @Override
+    public SaleRecords recordsOf(EventId id) {
+        return new JdbcSaleRecords(id, jdbc, allocations, wishes);
+    }
+
+    @Override
+    public List<Sale> withOpenPools() {
+        return jdbc.sql(SELECT + "where kind = 'RELEASE' and status in ('OPEN', 'CLOSING')").query(JdbcSales::sale).list();
+    }
+
+    @Override
+    public List<Sale> page(SaleKind kind, @Nullable UUID after, long offset, int size) {
+        return jdbc.sql(SELECT + """
+                                where kind = :kind and deleted_at is null
+                                  and (:after::uuid is null or id < :after::uuid)
+                                order by id desc
+                                offset :offset limit :size
+                                """)
+                .param("kind", kind.name()).param("after", after).param("offset", offset).param("size", size).query(JdbcSales::sale).list();
+    }
+
+    @Override
+    public long count(SaleKind kind) {
+        return jdbc.sql("select count(*) from sale where kind = :kind and deleted_at is null").param("kind", kind.name()).query(Long.class).single();
+    }
+
+    private static @Nullable String json(List<Tier> tiers) {
+        return tiers.isEmpty() ? null : JSON.writeValueAsString(tiers);
+    }
+
+    private static List<Tier> tiers(@Nullable String json) {
+        return json == null ? List.of() : JSON.readValue(json, TIERS);
+    }
+
+    private static Safeguards safeguards(ResultSet row) throws SQLException {
+        var window = row.getObject("lottery_seconds", Long.class);
+        return new Safeguards(
+                window == null ? null : Duration.ofSeconds(window),
+                instantOrNull(row, "confirmed_before"),
+                row.getBoolean("bought_before"),
+                row.getBoolean("reviewed"));
+    }
+
+    private static @Nullable SaleCancellation cancellation(ResultSet row) throws SQLException {
+        var message = row.getString("cancellation_message");
+        return message == null ? null : new SaleCancellation(message, instant(row, "cancelled_at"), row.getObject("told_until", UUID.class), row.getInt("told"), instantOrNull(row, "cancellation_due_at"));
+    }
+
+    private static Leftover leftover(ResultSet row) throws SQLException {
+        var transferTo = row.getObject("transfer_to", UUID.class);
+        return new Leftover(Leftover.Destination.valueOf(row.getString("leftover")), transferTo == null ? null : new EventId(transferTo));
+    }
+
+    private static Sale sale(ResultSet row, int number) throws SQLException {
+        var window = row.getObject("payment_window_seconds", Long.class);
+        return new Sale(
+                new EventId(row.getObject("id", UUID.class)),
+                SaleKind.valueOf(row.getString("kind")), new SalePlan(
+                        row.getString("name"),
+                        new ProductId(row.getObject("product_id", UUID.class)),
+                        row.getInt("quantity"),
+                        row.getObject("price", Long.class),
+                        instant(row, "starts_at"),
+                        instant(row, "ends_at"),
+                        row.getInt("per_customer"),
+                        row.getBoolean("waiting_line"),
+                        row.getObject("arrivals_per_second", Integer.class),
+                        tiers(row.getString("tiers")),
+                        window == null ? null : Duration.ofSeconds(window),
+                        safeguards(row)), leftover(row), SaleStatus.valueOf(row.getString("status")),
+                instant(row, "opens_at"),
+                row.getInt("requests"), row.getObject("grows_to", Integer.class), row.getObject("available", Integer.class), new Sale.Offers(instantOrNull(row, "offered_at"), row.getBoolean("reminded"), row.getLong("ticket")), cancellation(row),
+                instantOrNull(row, "due_at"),
+                instant(row, "created_at"), instantOrNull(row, "deleted_at"));
+    }
+}

@@ -1,0 +1,137 @@
+package com.winemall.order.sales.persistence;
+
+import com.winemall.order.orders.Buyers;
+import java.util.Collection;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.winemall.contracts.OrderId;
+import org.springframework.stereotype.Repository;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import com.winemall.starter.jdbc.SqlTable;
+import java.util.UUID;
+import com.winemall.order.sales.core.Wish;
+import com.winemall.order.sales.Wishes;
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.seconds;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static com.winemall.starter.jdbc.SqlTable.column;
+
+/// The table `wish`.
+@Repository
+class JdbcWishes implements Wishes {
+
+    private static final String OF_RELEASE =
+            """
+            select id, event_id, customer_id, quantity, wished_at, granted, order_id from wish
+            where event_id = :release
+            """;
+    private static final RowMapper<Wish> ROW = new SimplePropertyRowMapper<>(Wish.class);
+    private static final SqlTable<Wish> DECIDED = new SqlTable<>("wish", "id", List.of(column("id", "uuid", Wish::id), column("granted", "integer", Wish::granted), column("order_id", "uuid", Wish::orderId), column("considered", "boolean", _ -> true)));
+
+    private final JdbcClient jdbc;
+    private final Buyers buyers;
+
+    JdbcWishes(JdbcClient jdbc, Buyers buyers) {
+        this.jdbc = jdbc;
+        this.buyers = buyers;
+    }
+
+    @Override
+    public boolean canWish(EventId release, CustomerId customer) {
+        return jdbc.sql("""
+                        select exists (
+                            select from sale_order
+                            where event_id = :release and customer_id = :customer and not is_ended)
+                        """)
+                .param("release", release.value()).param("customer", customer.value()).query(Boolean.class).single();
+    }
+
+    @Override
+    public boolean put(Wish wish) {
+        int changed = jdbc.sql("""
+                                insert into wish (id, event_id, customer_id, quantity, wished_at)
+                                values (:id, :release, :customer, :quantity, :at)
+                                on conflict on constraint wish_once_per_customer
+                                do update set quantity = excluded.quantity where wish.order_id is null
+                                """)
+                .param("id", wish.id()).param("release", wish.eventId().value()).param("customer", wish.customerId().value()).param("quantity", wish.quantity()).param("at", utc(wish.wishedAt())).update();
+        return changed > 0;
+    }
+
+    @Override
+    public void remove(EventId release, CustomerId customer) {
+        jdbc.sql("""
+                        delete from wish
+                        where event_id = :release and customer_id = :customer and order_id is null
+                        """)
+                .param("release", release.value()).param("customer", customer.value()).update();
+    }
+
+    @Override
+    public Optional<Wish> find(EventId release, CustomerId customer) {
+        return jdbc.sql(OF_RELEASE + "and customer_id = :customer").param("release", release.value()).param("customer", customer.value()).query(ROW).optional();
+    }
+
+    @Override
+    public List<Wish> page(EventId release, @Nullable UUID after, long offset, int size) {
+        return ofPresentCustomers(release, """
+                        and (:after::uuid is null or (order_id is not null, id) >
+                             (select order_id is not null, id from wish where id = :after::uuid))
+                        order by order_id is not null, id
+                        offset :offset limit :size
+                        """)
+                .param("after", after).param("offset", offset).param("size", size).query(ROW).list();
+    }
+
+    @Override
+    public long count(EventId release) {
+        return ofPresentCustomers(release, "").query((_, _) -> true).list().size();
+    }
+
+    @Override
+    public Optional<Wish> lock(EventId release, UUID id) {
+        return ofPresentCustomers(release, "and id = :id for update").param("id", id).query(ROW).optional();
+    }
+
+    List<Wish> lockNext(EventId release, int max) {
+        return ofPresentCustomers(release, """
+                        and order_id is null and not considered
+                        and exists (select from sale_order
+                                    where sale_order.event_id = wish.event_id
+                                      and sale_order.customer_id = wish.customer_id and not is_ended)
+                        order by id
+                        limit :max
+                        for update
+                        """)
+                .param("max", max).query(ROW).list();
+    }
+
+    /// Selects the wishes of a release without those of customers who have deleted their accounts.
+    private JdbcClient.StatementSpec ofPresentCustomers(EventId release, String conditions) {
+        var customers = jdbc.sql("select customer_id from wish where event_id = :release").param("release", release.value()).query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class))).list();
+        return jdbc.sql(OF_RELEASE + "and customer_id <> all(:former::uuid[])\n" + conditions).param("release", release.value()).param("former", texts(buyers.whoLeft(customers), CustomerId::value));
+    }
+
+    @Override
+    public void storeDecided(List<Wish> wishes) {
+        if (!wishes.isEmpty()) {
+            jdbc.sql(DECIDED.update()).params(DECIDED.parameters(wishes)).update();
+        }
+    }
+
+    @Override
+    public void reopen(Collection<OrderId> orders) {
+        jdbc.sql("""
+                        update wish set granted = null, order_id = null
+                        where order_id = any(:orders::uuid[])
+                        """)
+                .param("orders", texts(orders, OrderId::value)).update();
+    }
+}

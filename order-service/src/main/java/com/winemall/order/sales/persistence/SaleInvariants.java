@@ -1,0 +1,108 @@
+package com.winemall.order.sales.persistence;
+
+import com.winemall.starter.audit.Invariant;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// Compares sales with their entries and orders. All change in one transaction, so only
+/// the timer needs a grace period.
+@Configuration(proxyBeanMethods = false)
+class SaleInvariants {
+
+    @Bean
+    Invariant eventsAdmitNoMoreThanTheyHave() {
+        return new Invariant(
+                "no event has admitted more units than it has, and its counter matches its admissions",
+                """
+                select pool.pool_id || ' has ' || pool.quantity || ', counts ' || pool.taken
+                       || ', its admissions have ' || coalesce(sum(place.quantity), 0)
+                from pool
+                left join place
+                    on place.pool_id = pool.pool_id and place.state in ('ADMITTED', 'SOLD')
+                group by pool.pool_id
+                having coalesce(sum(place.quantity), 0) > pool.quantity
+                    or coalesce(sum(place.quantity), 0) <> pool.taken
+                """);
+    }
+
+    @Bean
+    Invariant poolsHaveTheUnitsOfTheirEvents() {
+        return new Invariant(
+                "every event admits as many units as it was allotted",
+                """
+                select id || ' has ' || sale.quantity || ', its pool ' || pool.quantity
+                from sale
+                join pool on pool.pool_id = sale.id
+                where pool.quantity <> sale.quantity
+                """);
+    }
+
+    @Bean
+    Invariant cancellationsGoOnToTheirEnd() {
+        return new Invariant(
+                "an event that was called off has no order left to send (grace 60 s)",
+                """
+                select id || ': its next step was due at ' || cancellation_due_at from sale
+                where cancellation_due_at < now() - interval '60 seconds'
+                union all
+                select sale.id || ': ' || sale_order.id || ' is ' || sale_order.status
+                from sale
+                cross join lateral (select id from sale_order where event_id = sale.id
+                                    union select order_id from wish where event_id = sale.id) as own
+                join sale_order on sale_order.id = own.id
+                where cancelled_at is not null and cancellation_due_at is null
+                  and not is_ended and not has_left
+                """);
+    }
+
+    @Bean
+    Invariant noSaleIsForgotten() {
+        return new Invariant("every sale that is due is handled (grace 10 s)", """
+                select id || ' is ' || status || ', due at ' || coalesce(due_at::text, 'no time')
+                from sale
+                where due_at < now() - interval '10 seconds'
+                   or due_at is null and status not in ('CLOSING', 'KEPT', 'CLOSED')
+                """);
+    }
+
+    @Bean
+    Invariant noCustomerHasMoreOfAnEventThanAllowed() {
+        return new Invariant(
+                "no customer has two live entries in an event, or more units of it than allowed",
+                """
+                select place.pool_id || ': ' || place.person || ' has ' || count(*) || ' entries, '
+                       || sum(place.quantity) || ' units'
+                from place
+                join pool on pool.pool_id = place.pool_id
+                where place.state in ('WAITING', 'ADMITTED', 'SOLD')
+                group by place.pool_id, place.person, pool.per_person
+                having count(*) filter (where place.state <> 'SOLD') > 1
+                    or sum(place.quantity) > pool.per_person
+                """);
+    }
+
+    @Bean
+    Invariant entriesAreOrders() {
+        return new Invariant(
+                "every admission to an event has an order, and their statuses match",
+                """
+                select coalesce(place.reference, ordered.id) || ' is '
+                       || coalesce(ordered.status, 'no order') || ', its admission '
+                       || coalesce(place.state, 'missing')
+                from (select reference, state from place
+                      where number is not null and state <> 'REFUSED') as place
+                full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units from sale_order
+                           where event_id in (select id from sale where kind = 'RELEASE')) as ordered
+                    on ordered.id = place.reference
+                where not coalesce(
+                          case coalesce(place.state, 'NONE')
+                              -- It grants a wish, or was refused when it should.
+                              when 'NONE' then is_ended
+                                  or exists (select from wish where order_id = ordered.id)
+                              when 'ADMITTED' then is_unpaid or is_ended and has_units
+                              when 'SOLD' then not is_unpaid and not is_ended or is_cancelled and has_units
+                              when 'RELEASED' then is_ended
+                          end, false)
+                """);
+    }
+}

@@ -1,0 +1,29 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.starter.web.Caller;
+import org.jspecify.annotations.Nullable;
+import com.winemall.contracts.OrderId;
+import org.springframework.http.ResponseEntity;
+import com.winemall.order.sales.core.Sale;
+/// What a customer can ask of one sale. A release answers through its pool, and an allocation
+/// through its list. All methods throw a [ProblemException] if the request is refused.
+interface CustomerRequests {
+
+    /// @param key a repeated request with the same key gets the same answer
+    /// @param ticket from the waiting room
+    ResponseEntity<EntryView> enter(Sale sale, Caller caller, int quantity, @Nullable String key, @Nullable String ticket);
+
+    EntryView entryOf(Sale sale, Caller caller);
+
+    void leave(Sale sale, Caller caller);
+
+    OwnWish wishOf(Sale sale, Caller caller);
+
+    void wish(Sale sale, Caller caller, int quantity);
+
+    void withdrawWish(Sale sale, Caller caller);
+
+    /// @param quantity 0 without a wish
+    /// @param orderId the last order that was placed for it
+    record OwnWish(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {}
+}

@@ -1,0 +1,59 @@
+package com.winemall.order.sales.web;
+
+import org.springframework.stereotype.Component;
+import com.winemall.contracts.EventId;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.Sales;
+import java.util.UUID;
+/// Finds the sales that requests name. Each method throws a [ProblemException] if there is none.
+@Component
+public class KnownSales {
+
+    private final SaleCache cache;
+    private final Sales sales;
+
+    KnownSales(SaleCache cache, Sales sales) {
+        this.cache = cache;
+        this.sales = sales;
+    }
+
+    /// Needs no database while the sale is cached.
+    Sale get(UUID id) {
+        return cache.find(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+    }
+
+    /// Needs no database while the release is cached.
+    Sale release(UUID id) {
+        return cache.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+    }
+
+    /// Reads the sale from the database, so that it agrees with its list and its orders.
+    Sale stored(UUID id) {
+        return sales.find(new EventId(id)).filter(sale -> sale.deletedAt() == null).orElseThrow(() -> SaleProblem.notFound(id));
+    }
+
+    public Sale allocation(UUID id) {
+        var sale = stored(id);
+        if (sale.isRelease()) {
+            throw SaleProblem.notFound(id);
+        }
+        return sale;
+    }
+
+    /// Checks that the rest of an allocation can go where the merchant wants it to.
+    ///
+    /// @param path of the leftover in the request's body
+    public void requireValid(Leftover leftover, SalePlan plan, String path) {
+        var transferTo = leftover.releaseId();
+        if ((leftover.to() == Leftover.Destination.RELEASE) != (transferTo != null)) {
+            throw ProblemException.invalid(path + "releaseId", "is for RELEASE, which requires it");
+        }
+        if (transferTo != null && sales.find(transferTo).filter(it -> it.isRelease() && !it.status().isOver()).filter(it -> it.plan().productId().equals(plan.productId())).isEmpty()) {
+            throw ProblemException.invalid(path + "releaseId", "must be a release of the same wine that has not ended");
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package com.winemall.order.sales.web;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.Tier;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemException;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The body of `POST /api/events`.
+@Schema(name = "NewEvent")
+record NewSale(
+        @NotBlank
+                @Size(max = 200)
+                @Pattern(regexp = "\\P{Cc}*", message = "must have no control characters")
+                String name,
+        @NotNull UUID productId,
+        @NotNull @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
+        @Nullable @Min(1) @Max(NewSale.PRICE_MAX) Long price,
+        @NotNull Instant startsAt,
+        @NotNull Instant endsAt,
+        @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
+        @Nullable Boolean waitingLine,
+        @Nullable @Min(0) @Max(NewSale.ARRIVALS_MAX) Integer arrivalsPerSecond,
+        @Nullable @Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull Tier> tiers,
+        @Nullable Duration paymentWindow,
+        @Nullable Safeguards safeguards,
+        @Nullable SaleKind kind,
+        @Nullable @Valid Leftover leftover) {
+
+    static final long PRICE_MAX = 1_000_000_000_000L;
+    static final int ARRIVALS_MAX = 1_000_000;
+    static final int TIERS_MAX = 10;
+
+    private static final Duration PAYMENT_WINDOW_MAX = Duration.ofDays(30);
+    private static final Duration AHEAD_MAX = Duration.ofDays(3_660);
+
+    /// @throws ProblemException if times or tiers are invalid, or are too far from now
+    static SalePlan requireValid(SaleKind kind, SalePlan plan, Instant now) {
+        List<InvalidField> problems = new ArrayList<>();
+        var start = plan.startsAt();
+        var end = plan.endsAt();
+        require(end.isAfter(start), "endsAt", "must be after startsAt", problems);
+        require(end.isAfter(now), "endsAt", "must be in the future", problems);
+        require(!end.isAfter(now.plus(AHEAD_MAX)), "endsAt", "must not be so far away", problems);
+        require(!start.isBefore(Instant.EPOCH), "startsAt", "must not be so long ago", problems);
+        var window = plan.paymentWindow();
+        require(
+                window == null
+                        || (window.isPositive() && window.compareTo(PAYMENT_WINDOW_MAX) <= 0),
+                "paymentWindow",
+                "must be from PT1S to P30D",
+                problems);
+        require(kind == SaleKind.RELEASE || !plan.hasReleaseTerms(), "kind", "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond, tiers or safeguards", problems);
+requireValidSafeguards(plan, problems);
+        if (!plan.tiers().isEmpty()) {
+            requireValidTiers(plan, problems);
+        }
+        if (!problems.isEmpty()) {
+            throw ProblemException.invalid(problems);
+        }
+        return plan;
+    }
+
+    private static void requireValidSafeguards(SalePlan plan, List<InvalidField> problems) {
+        var window = plan.safeguards().lotteryWindow();
+        require(
+                window == null
+                        || (window.isPositive()
+                                && window.compareTo(Safeguards.LOTTERY_WINDOW_MAX) <= 0),
+                "safeguards.lotteryWindow",
+                "must be from PT1S to PT10M",
+                problems);
+        var confirmed = plan.safeguards().confirmedBefore();
+        require(
+                confirmed == null
+                        || (confirmed.isAfter(Instant.EPOCH) && confirmed.isBefore(plan.endsAt())),
+                "safeguards.confirmedBefore",
+                "must be after 1970, and before endsAt",
+                problems);
+    }
+
+    /// Every customer is in the last tier, and can have all that is left then.
+    private static void requireValidTiers(SalePlan plan, List<InvalidField> problems) {
+        var tiers = plan.tiers();
+        var opensAt = tiers.getFirst().opensAt();
+        require(opensAt.equals(plan.startsAt()), "tiers[0].opensAt", "must be startsAt", problems);
+        for (int i = 1; i < tiers.size(); i++) {
+            require(
+                    tiers.get(i).opensAt().isAfter(tiers.get(i - 1).opensAt()),
+                    "tiers[" + i + "].opensAt",
+                    "must be after that of the tier before",
+                    problems);
+        }
+        var last = tiers.getLast();
+        var field = "tiers[" + (tiers.size() - 1) + "].";
+        require(
+                last.opensAt().isBefore(plan.endsAt()),
+                field + "opensAt",
+                "must be before endsAt",
+                problems);
+        require(
+                last.grade() == null,
+                field + "grade",
+                "must be absent: the last tier is for all",
+                problems);
+        require(
+                last.quantity() == null,
+                field + "quantity",
+                "must be absent: the last tier has what is left",
+                problems);
+    }
+
+    private static void require(
+            boolean isValid, String field, String message, List<InvalidField> problems) {
+        if (!isValid) {
+            problems.add(new InvalidField(field, message));
+        }
+    }
+
+    SalePlan plan() {
+        return new SalePlan(
+                name,
+                new ProductId(productId),
+                quantity,
+                price,
+                startsAt,
+                endsAt,
+                Objects.requireNonNullElse(perCustomer, 1),
+                Objects.requireNonNullElse(waitingLine, false),
+                arrivalsPerSecond,
+                Objects.requireNonNullElse(tiers, List.of()),
+                paymentWindow,
+                Objects.requireNonNullElse(safeguards, Safeguards.NONE));
+    }
+}

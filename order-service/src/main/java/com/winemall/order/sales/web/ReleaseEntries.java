@@ -1,0 +1,106 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.orchestrator.saga.Decision;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.contracts.EventId;
+import com.winemall.firstcome.Attempt;
+import com.winemall.firstcome.BatchedEntry;
+import com.winemall.firstcome.EntryApi;
+import com.winemall.order.shop.Holidays;
+import com.winemall.order.sales.entry.EnterRelease;
+import com.winemall.order.sales.entry.EnterReleaseHandler;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.starter.web.AgeCheck;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/// The checks of an entry to a release, whether it arrives alone or in a batch.
+@Component
+class ReleaseEntries implements EntryApi<EnterRelease> {
+
+    private final EnterReleaseHandler entering;
+    private final SaleCache cache;
+    private final Holidays holidays;
+    private final EntryAnswers answers;
+    private final AgeCheck age;
+
+    ReleaseEntries(
+            EnterReleaseHandler entering,
+            SaleCache cache,
+            Holidays holidays,
+            EntryAnswers answers,
+            AgeCheck age) {
+        this.entering = entering;
+        this.cache = cache;
+        this.holidays = holidays;
+        this.answers = answers;
+        this.age = age;
+    }
+
+    @Override
+    public String path(UUID poolId) {
+        return "/api/events/" + poolId + "/entries";
+    }
+
+    /// Needs no database while the release is cached. It returns empty for an allocation, whose entries
+/// the gateway then sends as single requests.
+@Override
+public Optional<EnterRelease> check(Caller caller, BatchedEntry entry) {
+        requireMayEnter(caller);
+        return cache.findRelease(new EventId(entry.poolId())).map(release -> entry(release, caller, entry.quantity(), entry.key(), entry.ticket(), entry.arrivedAt()));
+    }
+
+    /// @throws ProblemException if the customer may not enter any sale now
+    void requireMayEnter(Caller caller) {
+        age.requireForOrdering(caller);
+        caller.requireConfirmedEmail();
+        holidays.requireOpen();
+    }
+
+    /// @param arrivedAt at the gateway; null for now
+    static EnterRelease entry(Sale release, Caller caller, int quantity, @Nullable String key, @Nullable String ticket, @Nullable Instant arrivedAt) {
+        return new EnterRelease(release, caller.id(), caller.grade(), caller.period(), caller.confirmedAt(), quantity, key, ticket, arrivedAt);
+    }
+
+    /// Waits until the entry is decided.
+    ///
+    /// @throws ProblemException if it is refused
+    ResponseEntity<EntryView> enter(EnterRelease entry) {
+        var result = entering.handle(entry).orElseThrow(ReleaseEntries::ineligible);
+        return answers.of(entry.release(), result, entry.grade());
+    }
+
+    @Override
+    public List<Decision> decide(UUID poolId, List<EnterRelease> entries) {
+        var attempts = entering.handleAll(new EventId(poolId), entries).iterator();
+        return entries.stream()
+                .map(entry -> decision(entry, attempts.next().orElse(null)))
+                .toList();
+    }
+
+    /// @param attempt null if the customer is not eligible
+    private Decision decision(EnterRelease entry, @Nullable Attempt attempt) {
+        return switch (attempt) {
+            case null ->
+                    new Decision.Answer(() -> {
+                        throw ineligible();
+                    });
+            case Attempt.Again(var after, var keepsPlace) -> new Decision.Again(after, keepsPlace);
+            case Attempt.Decided(var result) ->
+                    new Decision.Answer(() -> answers.of(entry.release(), result, entry.grade()));
+        };
+    }
+
+    private static ProblemException ineligible() {
+        return new ProblemException(
+                SaleProblem.INELIGIBLE,
+                "You are not eligible for this event, or another account of yours is");
+    }
+}

@@ -1,0 +1,159 @@
+package com.winemall.order.sales.web;
+
+import io.swagger.v3.oas.annotations.tags.Tag;
+import com.winemall.contracts.EventId;
+import com.winemall.firstcome.AdmissionLog;
+import com.winemall.firstcome.AdmissionReceipts;
+import com.winemall.firstcome.PoolAudit;
+import com.winemall.firstcome.PoolAudits;
+import com.winemall.firstcome.Statistics;
+import com.winemall.order.sales.entry.EntryOutcome;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.entry.EntryHistory;
+import com.winemall.order.sales.entry.EntryHistory.Holder;
+import com.winemall.order.sales.entry.EntryHistory.PastEntry;
+import com.winemall.starter.web.Download;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.validation.Valid;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
+
+/// Statistics, audit and admission log of releases; for operators also who holds what, and what
+/// all others were told.
+@Tag(name = "EventReport")
+@RestController
+@RequestMapping("/api/events")
+class ReleaseReportController {
+
+    private final SaleCache cache;
+    private final Statistics statistics;
+    private final PoolAudits audits;
+    private final AdmissionLog admissions;
+    private final AdmissionReceipts receipts;
+    private final EntryHistory history;
+
+    ReleaseReportController(
+            SaleCache cache,
+            Statistics statistics,
+            PoolAudits audits,
+            AdmissionLog admissions,
+            AdmissionReceipts receipts,
+            EntryHistory history) {
+        this.cache = cache;
+        this.statistics = statistics;
+        this.audits = audits;
+        this.admissions = admissions;
+        this.receipts = receipts;
+        this.history = history;
+    }
+
+    @Operation(summary = "Get the statistics of a release")
+    @SecurityRequirements
+    @GetMapping("/{id}/statistics")
+    StatisticsView statistics(@PathVariable UUID id) {
+        find(id);
+        return StatisticsView.of(statistics.of(id));
+    }
+
+    @Operation(summary = "Compare a release in Redis and in the database")
+    @GetMapping("/{id}/audit")
+    AuditView audit(@PathVariable UUID id) {
+        find(id);
+        return audits.audit(id)
+                .map(AuditView::of)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                SaleProblem.WRONG_STATUS, "The event has no units yet"));
+    }
+
+    /// All admissions in order. Each line has the hash of the one before, so a change is noticed.
+    @Operation(summary = "Download the admission log of a release")
+    @SecurityRequirements
+    @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
+    ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id) {
+        if (!isComplete(find(id))) {
+            throw new ProblemException(
+                    SaleProblem.WRONG_STATUS,
+                    "The admission log is available after the event has closed");
+        }
+        return Download.of(
+                "admissions-%s.ndjson".formatted(id),
+                MediaType.APPLICATION_NDJSON,
+                out -> admissions.write(id, out));
+    }
+
+    private static boolean isComplete(Sale release) {
+        return release.status().isOver() && release.status() != SaleStatus.CLOSING;
+    }
+
+    /// The public keys of admission receipts, as a JWK set.
+    @Operation(summary = "Get the public keys of the receipts of entries")
+    @SecurityRequirements
+    @GetMapping("/receipt-keys")
+    Map<String, Object> receiptKeys() {
+        return receipts.publicKeys();
+    }
+
+    @Operation(summary = "List what the customers of a release were told")
+    @GetMapping("/{id}/entries")
+    PageOf<PastEntry> entries(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable EntryOutcome outcome,
+            @Valid Paging paging) {
+        var release = find(id).id();
+        return PageOf.of(
+                history.page(release, outcome, paging), paging, () -> history.count(release, outcome));
+    }
+
+    @Operation(summary = "List the customers whose bottles are set aside and not paid for")
+    @GetMapping("/{id}/holders")
+    PageOf<Holder> holders(@PathVariable UUID id, @Valid Paging paging) {
+        var release = find(id).id();
+        return PageOf.of(history.holders(release, paging), paging, () -> history.countHolders(release));
+    }
+
+    private Sale find(UUID id) {
+        return cache.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+    }
+
+    /// @param drift difference between Redis and the database in units; 0 unless something is wrong
+    record AuditView(
+            long quantity,
+            long free,
+            long held,
+            long sold,
+            long withdrawn,
+            long drift,
+            PoolAudit.Side redis,
+            PoolAudit.Side database) {
+
+        /// The database is authoritative; Redis follows.
+        static AuditView of(PoolAudit audit) {
+            var books = audit.database();
+            return new AuditView(
+                    audit.quantity(),
+                    books.free(),
+                    books.held(),
+                    books.sold(),
+                    books.withdrawn(),
+                    audit.drift(),
+                    audit.redis(),
+                    books);
+        }
+    }
+}

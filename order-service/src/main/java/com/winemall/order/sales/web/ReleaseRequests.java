@@ -1,0 +1,93 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.firstcome.AdmissionResult;
+import com.winemall.firstcome.AdmissionService;
+import com.winemall.firstcome.AdmissionStatus;
+import com.winemall.starter.web.Caller;
+import java.time.Clock;
+import org.springframework.stereotype.Component;
+import com.winemall.starter.FreshIds;
+import org.jspecify.annotations.Nullable;
+import com.winemall.starter.web.ProblemException;
+import org.springframework.http.ResponseEntity;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.Wish;
+import com.winemall.order.sales.Wishes;
+/// A customer's requests to a release. The entries of a crowd come together, to [ReleaseEntries].
+@Component
+class ReleaseRequests implements CustomerRequests {
+
+    private final ReleaseEntries entries;
+    private final AdmissionService admissions;
+    private final EntryAnswers answers;
+    private final Wishes wishes;
+    private final FreshIds ids;
+    private final Clock clock;
+
+    ReleaseRequests(ReleaseEntries entries, AdmissionService admissions, EntryAnswers answers, Wishes wishes, FreshIds ids, Clock clock) {
+        this.entries = entries;
+        this.admissions = admissions;
+        this.answers = answers;
+        this.wishes = wishes;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    @Override
+    public ResponseEntity<EntryView> enter(Sale release, Caller caller, int quantity, @Nullable String key, @Nullable String ticket) {
+        return entries.enter(ReleaseEntries.entry(release, caller, quantity, key, ticket, null));
+    }
+
+    @Override
+    public EntryView entryOf(Sale release, Caller caller) {
+        return switch (admissions.status(release.id().value(), caller.id().value())) {
+            case AdmissionResult.Admitted(var admission, _) -> answers.admitted(admission);
+
+            case AdmissionResult.Waiting(var position, _) -> EntryView.waiting(position);
+            case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
+                    EntryView.queued(position, ticket, wait);
+            case AdmissionResult.InLottery(var drawAt) -> EntryView.inLottery(drawAt);
+            case AdmissionStatus.NotEntered _ ->
+                    throw new ProblemException(
+                            SaleProblem.ENTRY_NOT_FOUND,
+                            "Your entry does not exist, or has ended");
+            case AdmissionResult.NotReady _ -> throw EntryAnswers.notReady();
+        };
+    }
+
+    /// Leaves the queue, the waiting room or the lottery.
+    @Override
+    public void leave(Sale release, Caller caller) {
+        switch (admissions.leave(release.id().value(), caller.id().value())) {
+            case LEFT -> {}
+            case NOT_IN_QUEUE ->
+                    throw new ProblemException(
+                            SaleProblem.NOT_IN_QUEUE,
+                            "If you were admitted in the meantime, cancel the order instead");
+            case NOT_READY -> throw EntryAnswers.notReady();
+        }
+    }
+
+    @Override
+    public OwnWish wishOf(Sale release, Caller caller) {
+        return wishes.find(release.id(), caller.id()).map(wish -> new OwnWish(wish.quantity(), wish.granted(), wish.orderId())).orElse(new OwnWish(0, null, null));
+    }
+
+    @Override
+    public void wish(Sale release, Caller caller, int quantity) {
+        if (!wishes.canWish(release.id(), caller.id())) {
+            throw new ProblemException(SaleProblem.ENTRY_NOT_FOUND, "Only customers who have an order of the event can wish for more");
+        }
+        if (!wishes.put(new Wish(ids.next(), release.id(), caller.id(), quantity, clock.instant(), null, null))) {
+            throw new ProblemException(SaleProblem.WISH_GRANTED, "An event has one wish per customer");
+        }
+    }
+
+    @Override
+    public void withdrawWish(Sale release, Caller caller) {
+        wishes.remove(release.id(), caller.id());
+        if (wishes.find(release.id(), caller.id()).isPresent()) {
+            throw new ProblemException(SaleProblem.WISH_GRANTED, "Cancel the order instead");
+        }
+    }
+}

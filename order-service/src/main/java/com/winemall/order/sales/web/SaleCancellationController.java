@@ -1,0 +1,90 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.order.sales.RunSaleHandler;
+import com.winemall.order.sales.Sales;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.swagger.v3.oas.annotations.media.Schema;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@Tag(name = "CallOff")
+@RestController
+@RequestMapping("/api/events/{id}/cancellation")
+class SaleCancellationController {
+
+    private final RunSaleHandler running;
+    private final KnownSales known;
+    private final Sales sales;
+    private final SaleViews views;
+
+    SaleCancellationController(RunSaleHandler running, KnownSales known, Sales sales, SaleViews views) {
+        this.running = running;
+        this.known = known;
+        this.sales = sales;
+        this.views = views;
+    }
+
+    /// Answers when the sale is closed; its orders are cancelled afterwards.
+    @Operation(summary = "Call a sale event off, and refund its orders")
+    @PostMapping
+    SaleCancellationView callOff(@PathVariable UUID id, @Valid @RequestBody NewSaleCancellation body) {
+        views.done(id, running.cancel(new EventId(id), body.message().strip()));
+        return progress(id);
+    }
+
+    @Operation(summary = "Get the progress of calling a sale event off")
+    @GetMapping
+    SaleCancellationView progress(@PathVariable UUID id) {
+        var cancellation = known.stored(id).cancellation();
+if (cancellation == null) {
+throw new ProblemException(SaleProblem.EVENT_NOT_FOUND, "No event with the id %s was called off".formatted(id));
+}
+var orders = sales.recordsOf(new EventId(id)).orderCounts();
+        return new SaleCancellationView(
+                cancellation.message(),
+                cancellation.requestedAt(),
+                cancellation.isFinished(),
+                cancellation.told(),
+                orders.open(),
+                orders.cancelled(),
+                orders.sent());
+    }
+
+    /// @param message the merchant's words to the customers
+    @Schema(name = "NewCallOff")
+record NewSaleCancellation(
+            @NotBlank
+                    @Size(max = 500)
+                    @Pattern(
+                            regexp = "[\\P{Cc}\\r\\n]*",
+                            message = "must have no control characters")
+                    String message) {}
+
+    /// @param told customers
+    /// @param open orders that are still to be cancelled
+    /// @param sent orders that were shipped or collected, and are not cancelled
+    @Schema(name = "CallOffView")
+record SaleCancellationView(
+            String message,
+            Instant requestedAt,
+            boolean finished,
+            int told,
+            int open,
+            int cancelled,
+            List<OrderId> sent) {}
+}

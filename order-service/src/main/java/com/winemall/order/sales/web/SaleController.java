@@ -1,0 +1,166 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.SaleChanges;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.contracts.EventId;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.RunSaleHandler;
+import com.winemall.order.sales.RunSaleHandler.Outcome;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.Sales;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import java.net.URI;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PatchMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+@Tag(name = "Event")
+@RestController
+@RequestMapping("/api/events")
+class SaleController {
+
+    private static final String LOCATION = "/api/events/";
+
+    private final Sales sales;
+    private final KnownSales known;
+    private final SaleViews views;
+    private final SaleChanges changes;
+    private final RunSaleHandler running;
+    private final Idempotency idempotency;
+    private final Clock clock;
+
+    SaleController(Sales sales, KnownSales known, SaleViews views, SaleChanges changes, RunSaleHandler running, Idempotency idempotency, Clock clock) {
+        this.sales = sales;
+        this.known = known;
+        this.views = views;
+        this.changes = changes;
+        this.running = running;
+        this.idempotency = idempotency;
+        this.clock = clock;
+    }
+
+    /// Waits a moment, so that the units are set aside when it answers.
+    @Operation(summary = "Plan a release or an allocation")
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = SaleView.class)))
+    ResponseEntity<?> create(
+            Caller caller, HttpServletRequest request, @Valid @RequestBody NewSale body) {
+        var kind = Objects.requireNonNullElse(body.kind(), SaleKind.RELEASE);
+        var plan = NewSale.requireValid(kind, body.plan(), clock.instant());
+        if (kind == SaleKind.RELEASE && body.leftover() != null) {
+            throw ProblemException.invalid("leftover", "is for the kind ALLOCATION");
+        }
+        var leftover = Objects.requireNonNullElse(body.leftover(), Leftover.FOR_SALE);
+        var answer = idempotency.once(caller, request, body, () -> {
+            known.requireValid(leftover, plan, "leftover.");
+            return created(changes.schedule(kind, plan, leftover));
+        });
+        // A repeated request waits, too: its stored answer is from before the wait.
+        var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
+        var sale = running.awaitUnits(new EventId(UUID.fromString(location.substring(LOCATION.length()))));
+        // Clients expect a new release to be SCHEDULED, and a new allocation to have its price.
+        return sale.isRelease() && sale.missing() == 0 ? answer : created(sale);
+    }
+
+    private ResponseEntity<SaleView> created(Sale sale) {
+        return ResponseEntity.created(URI.create(LOCATION + sale.id())).body(views.of(sale));
+    }
+
+    @Operation(summary = "List the releases")
+    @SecurityRequirements
+    @GetMapping
+    PageOf<SaleView> list(@Valid Paging paging) {
+        var content = views.of(sales.page(SaleKind.RELEASE, paging.after(), paging.offset(), paging.size()));
+        return PageOf.of(content, paging, () -> sales.count(SaleKind.RELEASE));
+    }
+
+    @Operation(summary = "Get a sale event")
+    @SecurityRequirements
+    @GetMapping("/{id}")
+    SaleView one(@PathVariable UUID id) {
+        return views.of(known.get(id));
+    }
+
+    @Operation(summary = "Change a sale event")
+    @PatchMapping("/{id}")
+    SaleView change(@PathVariable UUID id, @Valid @RequestBody SalePatch body) {
+        return view(id, running.replan(new EventId(id), sale -> changed(sale, body)));
+    }
+
+    private SalePlan changed(Sale sale, SalePatch patch) {
+        var plan = NewSale.requireValid(sale.kind(), patch.applyTo(sale.plan()), clock.instant());
+        if (!plan.productId().equals(sale.plan().productId())) {
+            known.requireValid(sale.leftover(), plan, "leftover.");
+        }
+        return plan;
+    }
+
+    @Operation(summary = "Delete a sale event that no customer took part in")
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void delete(Caller caller, @PathVariable UUID id) {
+        views.done(id, running.delete(new EventId(id), caller.name()));
+    }
+
+    /// Waits a few seconds for product-service's answer.
+    @Operation(summary = "Open a sale event now")
+    @PostMapping("/{id}/open")
+    SaleView open(@PathVariable UUID id) {
+        return  view(id, running.open(new EventId(id)));
+    }
+
+    @Operation(summary = "Close a sale event")
+    @PostMapping("/{id}/close")
+    SaleView close(@PathVariable UUID id) {
+        return  view(id, running.close(new EventId(id)));
+    }
+
+    @Operation(summary = "Pause a release")
+    @PostMapping("/{id}/pause")
+    SaleView pause(@PathVariable UUID id) {
+        return view(id, running.pause(new EventId(id)));
+    }
+
+    @Operation(summary = "Resume a release")
+    @PostMapping("/{id}/resume")
+    SaleView resume(@PathVariable UUID id) {
+        return view(id, running.resume(new EventId(id)));
+    }
+
+    private SaleView view(UUID id, Optional<Outcome> result) {
+        return views.of(views.done(id, result));
+    }
+}

@@ -1,0 +1,69 @@
+package com.winemall.order.sales.web;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.Tier;
+import com.winemall.starter.web.Patch;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The body of `PATCH /api/events/{id}`.
+///
+/// @param price empty for the list price
+/// @param arrivalsPerSecond empty for the default
+/// @param tiers empty to open to all at once
+/// @param paymentWindow empty for the shop's
+/// @param safeguards replace all earlier ones; empty for none
+@SuppressWarnings("NullableOptional") // null: unchanged
+@Schema(name = "EventChange")
+record SalePatch(
+        @Nullable
+                @Size(max = 200)
+                @Pattern(
+                        regexp = "\\P{Cc}*[^\\s\\p{Cc}]\\P{Cc}*",
+                        message = "must have a letter, and no control characters")
+                String name,
+        @Nullable UUID productId,
+        @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
+        @Nullable Optional<@Min(1) @Max(NewSale.PRICE_MAX) Long> price,
+        @Nullable Instant startsAt,
+        @Nullable Instant endsAt,
+        @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
+        @Nullable Boolean waitingLine,
+        @Nullable Optional<@Min(0) @Max(NewSale.ARRIVALS_MAX) Integer> arrivalsPerSecond,
+        @Nullable Optional<@Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull Tier>> tiers,
+        @Nullable Optional<Duration> paymentWindow,
+        @Nullable Optional<Safeguards> safeguards)
+        implements Patch {
+
+    SalePlan applyTo(SalePlan plan) {
+        return new SalePlan(
+                Objects.requireNonNullElse(name, plan.name()),
+                productId == null ? plan.productId() : new ProductId(productId),
+                Objects.requireNonNullElse(quantity, plan.quantity()),
+                price == null ? plan.price() : price.orElse(null),
+                Objects.requireNonNullElse(startsAt, plan.startsAt()),
+                Objects.requireNonNullElse(endsAt, plan.endsAt()),
+                Objects.requireNonNullElse(perCustomer, plan.perCustomer()),
+                Objects.requireNonNullElse(waitingLine, plan.waitingLine()),
+                arrivalsPerSecond == null
+                        ? plan.arrivalsPerSecond()
+                        : arrivalsPerSecond.orElse(null),
+                tiers == null ? plan.tiers() : tiers.orElse(List.of()),
+                paymentWindow == null ? plan.paymentWindow() : paymentWindow.orElse(null),
+                safeguards == null ? plan.safeguards() : safeguards.orElse(Safeguards.NONE));
+    }
+}

@@ -1,0 +1,41 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import java.util.UUID;
+
+public interface SaleProblem {
+
+    Problem EVENT_NOT_FOUND = new Problem("EVENT_NOT_FOUND", 404, "Event not found");
+    Problem NOT_ENOUGH_STOCK =
+            new Problem("NOT_ENOUGH_STOCK", 409, "There are too few units in stock for the event");
+    Problem WRONG_STATUS =
+            new Problem("WRONG_STATUS", 409, "The event's status does not allow this");
+    Problem EVENT_NOT_OPEN = new Problem("EVENT_NOT_OPEN", 409, "The event is not open");
+    Problem EVENT_CLOSED = new Problem("EVENT_CLOSED", 409, "The event has ended");
+    Problem EVENT_HAS_CUSTOMERS =
+            new Problem("EVENT_HAS_CUSTOMERS", 409, "Customers have taken part in the event");
+    Problem EVENT_STILL_OPEN =
+            new Problem("EVENT_STILL_OPEN", 409, "The event may be admitting customers");
+    Problem EVENT_IS_HEIR =
+            new Problem("EVENT_IS_HEIR", 409, "The event is to get the rest of an allocation");
+    Problem SOLD_OUT = new Problem("SOLD_OUT", 409, "The event is sold out");
+    Problem ALREADY_ENTERED =
+            new Problem("ALREADY_ENTERED", 409, "You have entered this event already");
+    Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot take part in this event");
+    Problem INVALID_TICKET =
+            new Problem("INVALID_TICKET", 400, "The waiting-room ticket is invalid");
+    Problem ENTRY_NOT_FOUND =
+            new Problem("ENTRY_NOT_FOUND", 404, "You have not entered this event");
+    Problem EVENT_NOT_CLOSED =
+            new Problem("EVENT_NOT_CLOSED", 409, "The event has not returned its units yet");
+    Problem WISH_NOT_FOUND = new Problem("WISH_NOT_FOUND", 404, "Wish not found");
+    Problem WISH_GRANTED = new Problem("WISH_GRANTED", 409, "The wish has been granted");
+    Problem CUSTOMER_OWES_PAYMENTS =
+            new Problem("CUSTOMER_OWES_PAYMENTS", 409, "The customer has too many unpaid orders");
+    Problem NOT_IN_QUEUE = new Problem("NOT_IN_QUEUE", 404, "You are not in the queue");
+
+    static ProblemException notFound(UUID id) {
+        return new ProblemException(EVENT_NOT_FOUND, "There is no event with the id " + id);
+    }
+}

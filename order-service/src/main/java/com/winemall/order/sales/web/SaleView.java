@@ -1,0 +1,101 @@
+package com.winemall.order.sales.web;
+
+import java.util.function.IntSupplier;
+import io.swagger.v3.oas.annotations.media.Schema;
+import com.winemall.order.sales.core.SaleKind;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.winemall.contracts.EventId;
+import com.winemall.firstcome.PoolState;
+import com.winemall.firstcome.PoolView;
+import com.winemall.order.sales.core.SaleCancellation;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.Sale;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// A sale in answers.
+///
+/// @param kind absent for a release
+/// @param plan its price is null until it is known
+/// @param remaining units that a new customer can have, without those kept for later tiers
+/// @param waiting customers in the queue
+/// @param unpaid units that become available again unless they are paid for; absent unless it is
+///   open
+/// @param reason why it is paused or has not opened
+/// @param available units that it has, if they are too few
+/// @param missing units that it needs to open
+/// @param calledOff the merchant's words, if it was called off
+/// @param lotteryHash of the secret that orders the entries before an opening
+/// @param now the server's time, for countdowns on clients whose clock is wrong
+@Schema(name = "EventView")
+record SaleView(
+        EventId id,
+        @Nullable SaleKind kind,
+        @JsonUnwrapped SalePlan plan,
+        Status status,
+        @Nullable String reason,
+        @Nullable Integer available,
+        @Nullable Integer missing,
+        @Nullable String calledOff,
+        long remaining,
+        long waiting,
+        @Nullable Long unpaid,
+        @Nullable String lotteryHash,
+        Instant now) {
+
+    /// Absent if it has none.
+    @JsonProperty
+    @Nullable Safeguards safeguards() {
+        return plan.safeguards().equals(Safeguards.NONE) ? null : plan.safeguards();
+    }
+
+    enum Status {
+        SCHEDULED,
+        OPEN,
+        SOLD_OUT,
+        PAUSED,
+        CLOSED
+    }
+
+    /// Shows a release that has no open pool.
+    static SaleView ofRelease(Sale release, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
+        boolean isOver = release.status().isOver();
+        return withoutPool(release, isOver ? Status.CLOSED : Status.SCHEDULED, isOver ? 0 : release.plan().quantity(), lotteryHash, paymentWindow, now);
+    }
+
+    /// @param unitsInOrders is only asked while it has not ended
+    static SaleView ofAllocation(Sale allocation, IntSupplier unitsInOrders, Duration paymentWindow, Instant now) {
+        if (allocation.status().isOver() || !now.isBefore(allocation.plan().endsAt())) {
+            return withoutPool(allocation, Status.CLOSED, 0, null, paymentWindow, now);
+        }
+        return withoutPool(allocation, allocation.offersShares(now) ? Status.OPEN : Status.SCHEDULED, allocation.plan().quantity() - unitsInOrders.getAsInt(), null, paymentWindow, now);
+    }
+
+    private static SaleView withoutPool(Sale sale, Status status, int remaining, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
+        boolean isShort = sale.missing() > 0;
+        return new SaleView(sale.id(), sale.isRelease() ? null : sale.kind(), sale.plan().orPayableWithin(paymentWindow), status, isShort ? SaleProblem.NOT_ENOUGH_STOCK.code() : null, isShort ? sale.available() : null, isShort ? sale.missing() : null, sale.cancellationMessage(), remaining, 0, null, lotteryHash, now);
+    }
+
+    static SaleView ofOpenRelease(Sale release, PoolView pool, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
+        return new SaleView(release.id(), null, release.plan().orPayableWithin(paymentWindow), status(release, pool, now), pool.pauseReason(), null, null, null, Math.max(0, pool.free() - release.waves().keptAt(now)), pool.waiting(), pool.held(), lotteryHash, now);
+    }
+
+    private static Status status(Sale release, PoolView pool, Instant now) {
+        if (release.status() != SaleStatus.OPEN || !now.isBefore(release.plan().endsAt())) {
+            return Status.CLOSED;
+        }
+        if (pool.state() == PoolState.PAUSED) {
+            return Status.PAUSED;
+        }
+        if (now.isBefore(release.opensAt())) {
+            return Status.SCHEDULED;
+        }
+        return pool.soldOut() || pool.free() <= release.waves().keptAt(now)
+                ? Status.SOLD_OUT
+                : Status.OPEN;
+    }
+}

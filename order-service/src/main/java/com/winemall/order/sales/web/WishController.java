@@ -1,0 +1,145 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.order.sales.web.CustomerRequests.OwnWish;
+import com.winemall.order.sales.GrantWishHandler;
+import com.winemall.order.sales.core.Wish;
+import com.winemall.order.sales.Wishes;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.shop.Holidays;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.GrantWishHandler.Outcome;
+import com.winemall.order.orders.OrderWatchers;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Customers wish for more units of a sale. Staff see the wishes of a release here, and grant those
+/// that it has left open.
+@RestController
+@RequestMapping("/api/events/{id}/wishes")
+class WishController {
+
+    private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Wishes wishes;
+    private final GrantWishHandler granting;
+    private final OrderWatchers watchers;
+    private final KnownSales known;
+    private final RequestsByKind requests;
+    private final Holidays holidays;
+    private final FreshIds ids;
+
+    WishController(Wishes wishes, GrantWishHandler granting, OrderWatchers watchers, KnownSales known, RequestsByKind requests, Holidays holidays, FreshIds ids) {
+        this.wishes = wishes;
+        this.granting = granting;
+        this.watchers = watchers;
+        this.known = known;
+        this.requests = requests;
+        this.holidays = holidays;
+        this.ids = ids;
+    }
+
+    @Operation(summary = "Get the customer's wish")
+    @GetMapping("/me")
+    OwnWish mine(Caller caller, @PathVariable UUID id) {
+        var sale = known.get(id);
+return requests.of(sale).wishOf(sale, caller);
+    }
+
+    @Operation(summary = "Wish for more bottles")
+    @PutMapping("/me")
+    OwnWish wish(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewWish body) {
+        holidays.requireOpen();
+        var sale = known.get(id);
+requests.of(sale).wish(sale, caller, body.quantity());
+return new OwnWish(body.quantity(), null, null);
+    }
+
+    @Operation(summary = "Withdraw the customer's wish")
+    @DeleteMapping("/me")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void withdraw(Caller caller, @PathVariable UUID id) {
+        var sale = known.get(id);
+requests.of(sale).withdrawWish(sale, caller);
+    }
+
+    @Operation(summary = "List the wishes for more bottles of a sale event")
+    @GetMapping
+    PageOf<Wish> all(@PathVariable UUID id, @Valid Paging paging) {
+        var event = known.release(id).id();
+        var page = wishes.page(event, paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, () -> wishes.count(event));
+    }
+
+    /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
+    @Operation(summary = "Grant a wish")
+    @PostMapping("/{wishId}/grant")
+    Wish grant(@PathVariable UUID id, @PathVariable UUID wishId, @Valid @RequestBody NewWish body) {
+        holidays.requireOpen();
+        var orderId = new OrderId(ids.next());
+        try (var watch = watchers.watch(orderId)) {
+            return switch (granting.handle(known.release(id).id(), wishId, body.quantity(), orderId)) {
+                case Outcome.Granted(var wish, var order) -> {
+                    if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
+                        throw new ProblemException(
+                                SaleProblem.NOT_ENOUGH_STOCK,
+                                "The units are sold, or kept for the queue");
+                    }
+                    yield wish;
+                }
+                case Outcome.NotFound _ ->
+                        throw new ProblemException(
+                                SaleProblem.WISH_NOT_FOUND,
+                                "The customer may have withdrawn the wish or left");
+                case Outcome.GrantedBefore(var before) ->
+                        throw new ProblemException(
+                                SaleProblem.WISH_GRANTED,
+                                "The wish has the order " + before,
+                                Map.of("orderId", before));
+                case Outcome.TooMany(var wished) ->
+                        throw ProblemException.invalid("quantity", "must be at most " + wished);
+                case Outcome.NotClosed _ ->
+                        throw new ProblemException(
+                                SaleProblem.EVENT_NOT_CLOSED,
+                                "Wishes are granted from what the event has left");
+                case Outcome.SaleCancelled _ ->
+                        throw new ProblemException(
+                                SaleProblem.WRONG_STATUS, "The event was called off");
+                case Outcome.TooManyUnpaid _ ->
+                        throw new ProblemException(
+                                SaleProblem.CUSTOMER_OWES_PAYMENTS,
+                                "The customer has to pay or cancel another order first");
+            };
+        }
+    }
+
+    
+
+    /// Units that a customer wishes for, or that staff grant.
+    record NewWish(@NotNull @Min(1) @Max(999) Integer quantity) {}
+
+    
+}

@@ -1,0 +1,40 @@
+package com.winemall.order.shop;
+
+import java.time.Instant;
+import com.winemall.contracts.LocalizedText;
+import org.jspecify.annotations.Nullable;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+/// The one row that has the present or the next holiday. It always exists, so that two operators who
+/// plan a holiday at the same moment do not both insert it.
+@Entity
+public final class HolidayPlan {
+
+    static final boolean THE_ONE = true;
+
+    @SuppressWarnings({"UnusedVariable", "FieldCanBeFinal"}) // JPA reads and sets it.
+    @Id private boolean id = THE_ONE;
+
+    private @Nullable Instant closedAt;
+    private @Nullable Instant openAt;
+    private String messageKo = "";
+    private String messageEn = "";
+
+    /// Returns null if no holiday is planned.
+    @Nullable Holiday holiday() {
+        return closedAt == null || openAt == null ? null : new Holiday(closedAt, openAt, new LocalizedText(messageKo, messageEn));
+    }
+
+    void set(Holiday holiday) {
+        closedAt = holiday.from();
+        openAt = holiday.until();
+        messageKo = holiday.message().ko();
+        messageEn = holiday.message().en();
+    }
+
+    void clear() {
+        closedAt = null;
+        openAt = null;
+    }
+}

@@ -1,0 +1,252 @@
+package com.winemall.order.sales;
+
+import static com.winemall.order.sales.SalePlanJson.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.test.TestTokens;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@OrderServiceTest
+class ChangeReleaseIT {
+
+    private final int port;
+    private final Client admin;
+    @AutoClose private final Merchant merchant;
+    private final Warehouse warehouse;
+
+    ChangeReleaseIT(@LocalServerPort int port, JdbcClient jdbc) {
+        this.port = port;
+        this.admin = Client.admin(port);
+        this.merchant = new Merchant(admin, jdbc);
+        this.warehouse = merchant.warehouse;
+    }
+
+    @Test
+    void everything_changes_until_the_event_opens() {
+        var event = merchant.created(plan().price(9_000L).arrivalsPerSecond(5));
+        var otherWine = new ProductId(UUID.randomUUID());
+        warehouse.has(otherWine, 100);
+        var start = Instant.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.MICROS);
+
+        var changed =
+                merchant.change(
+                        event,
+                        """
+                        {"name":"Later","productId":"%s","quantity":20,"price":null,
+                         "startsAt":"%s","endsAt":"%s","perCustomer":2,"waitingLine":true,
+                         "arrivalsPerSecond":null}
+                        """
+                                .formatted(otherWine, start, start.plusSeconds(60)));
+
+        assertThat(changed.text("name")).isEqualTo("Later");
+        assertThat(changed.at("price").isNull()).isTrue();
+        assertThat(changed.number("quantity")).isEqualTo(20);
+        assertThat(changed.text("startsAt")).isEqualTo(start.toString());
+        assertThat(changed.text("endsAt")).isEqualTo(start.plusSeconds(60).toString());
+        assertThat(changed.number("perCustomer")).isEqualTo(2);
+        assertThat(changed.at("waitingLine").asBoolean()).isTrue();
+        assertThat(changed.has("arrivalsPerSecond")).isFalse();
+        var opened = merchant.command(event, "open");
+        assertThat(opened.text("status")).isEqualTo("OPEN");
+        assertThat(opened.number("price")).isEqualTo(Warehouse.LIST_PRICE);
+        assertThat(warehouse.allotments(event))
+                .singleElement()
+                .satisfies(command -> {
+                    assertThat(command.productId()).isEqualTo(otherWine);
+                    assertThat(command.quantity()).isEqualTo(20);
+                });
+    }
+
+    @Test
+    void the_end_of_an_open_event_can_change_and_its_quantity_cannot_fall() {
+        var event = merchant.opened(plan().endsAt(Instant.now().plusSeconds(400)));
+        var soon = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
+
+        assertThat(merchant.change(event, "{\"quantity\":9}").code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.change(event, "{\"quantity\":10}").number("quantity"))
+                .as("nothing changes")
+                .isEqualTo(10);
+        // Opened by hand: the planned start is later than this end.
+        assertThat(merchant.endAt(event, soon).invalidField()).isEqualTo("endsAt");
+        var end = Instant.now().plusSeconds(500).truncatedTo(ChronoUnit.MICROS);
+        assertThat(merchant.endAt(event, end).text("endsAt")).isEqualTo(end.toString());
+        assertThat(enter(event).text("outcome")).isEqualTo("ADMITTED");
+        merchant.command(event, "close");
+        assertThat(merchant.endAt(event, end).code()).isEqualTo("WRONG_STATUS");
+    }
+
+    @Test
+    void until_an_event_opens_to_all_a_tier_has_its_own_customers_and_units() {
+        var forAll = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
+        var event = merchant.opened(plan().vipFirst(2, forAll));
+
+        var tooEarly = enter(event);
+        assertThat(tooEarly.code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(tooEarly.text("startsAt")).isEqualTo(forAll.toString());
+        assertThat(enter(event, vip()).text("outcome")).isEqualTo("ADMITTED");
+        assertThat(merchant.view(event).number("remaining")).isEqualTo(1);
+        assertThat(enter(event, vip()).text("outcome")).isEqualTo("ADMITTED");
+        assertThat(enter(event, vip()).code()).isEqualTo("SOLD_OUT");
+        assertThat(merchant.view(event).text("status")).isEqualTo("SOLD_OUT");
+        assertThat(merchant.view(event).text("/tiers/0/grade")).isEqualTo("VIP");
+        assertThat(merchant.view(event).text("/tiers/1/opensAt")).isEqualTo(forAll.toString());
+    }
+
+    @Test
+    void tiers_can_be_changed_until_the_event_opens() {
+        var event = merchant.created(plan());
+        var start = merchant.view(event).text("startsAt");
+        var later = Instant.parse(start).plusSeconds(60);
+
+        assertThat(merchant.change(event, tiers(later, start)).invalidField())
+                .isEqualTo("tiers[0].opensAt");
+        assertThat(merchant.change(event, tiers(start, start)).invalidField())
+                .isEqualTo("tiers[1].opensAt");
+        assertThat(merchant.change(event, tiers(start, later)).at("tiers").size()).isEqualTo(2);
+        assertThat(merchant.view(event).at("tiers").size()).isEqualTo(2);
+        assertThat(merchant.change(event, "{\"tiers\":null}").has("tiers")).isFalse();
+    }
+
+    private static String tiers(Object first, Object second) {
+        return """
+        {"tiers":[{"grade":"VIP","opensAt":"%s"},{"opensAt":"%s"}]}
+        """
+                .formatted(first, second);
+    }
+
+    @Test
+    void an_event_that_ends_earlier_or_later_than_planned_closes_at_the_new_time() {
+        var start = Instant.now().minusSeconds(1);
+        var inAnHour = start.plusSeconds(3_600);
+        var shorter = merchant.opened(plan().startsAt(start).endsAt(inAnHour));
+        var soon = Instant.now().plusSeconds(3);
+        var longer = merchant.opened(plan().startsAt(start).endsAt(soon));
+
+        merchant.endAt(longer, inAnHour).expect(200);
+        merchant.endAt(shorter, soon.plusSeconds(1)).expect(200);
+
+        merchant.awaitStatus(shorter, "CLOSED");
+        assertThat(enter(shorter).code()).isEqualTo("EVENT_CLOSED");
+        assertThat(enter(longer).text("outcome")).isEqualTo("ADMITTED");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '#',
+            value = {
+                "{\"name\":null}|name",
+                "{\"name\":\" \"}|name",
+                "{\"quantity\":null}|quantity",
+                "{\"quantity\":0}|quantity",
+                "{\"price\":0}|price",
+                "{\"endsAt\":\"2020-01-01T00:00:00Z\"}|endsAt",
+                "{\"status\":\"OPEN\"}|status",
+                "{\"remaining\":7}|remaining",
+            })
+    void invalid_and_impossible_changes_are_refused(String body, String field) {
+        var event = merchant.created(plan());
+        var before = merchant.view(event);
+
+        var refused = merchant.change(event, body);
+
+        assertThat(refused.code()).isEqualTo("INVALID_REQUEST");
+        assertThat(refused.invalidField()).isEqualTo(field);
+        var after = merchant.view(event);
+        assertThat(after.at("name")).isEqualTo(before.at("name"));
+        assertThat(after.at("endsAt")).isEqualTo(before.at("endsAt"));
+    }
+
+    @Test
+    void only_operators_change_events_that_exist() {
+        var event = merchant.created(plan());
+        var path = "/api/events/" + event;
+
+        assertThat(Client.customer(port).patch(path, "{}").code()).isEqualTo("FORBIDDEN");
+        assertThat(merchant.change(new EventId(UUID.randomUUID()), "{}").code())
+                .isEqualTo("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void a_planned_event_is_deleted_and_returns_its_units_also_if_the_first_request_is_lost() {
+        var event = merchant.created(plan());
+        assertThat(listed()).contains(event.toString());
+        warehouse.silent(true);
+
+        merchant.delete(event).expect(204);
+
+        await().until(() -> warehouse.isReturned(event));
+        warehouse.silent(false);
+        merchant.awaitStored(event, "CLOSED");
+        assertThat(listed()).doesNotContain(event.toString());
+        assertThat(merchant.view(event).code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(enter(event).code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(merchant.delete(event).code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(List.of("open", "pause", "resume", "close"))
+                .map(command -> merchant.command(event, command))
+                .map(Answer::code)
+                .containsOnly("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void an_event_that_is_deleted_while_it_asks_for_its_units_never_opens() {
+        warehouse.silent(true);
+        var event = merchant.created(plan().startsAt(Instant.now()));
+        await().until(() -> !warehouse.allotments(event).isEmpty());
+
+        merchant.delete(event).expect(204);
+        warehouse.repeats(warehouse.allotments(event));
+        warehouse.silent(false);
+
+        merchant.awaitStored(event, "CLOSED");
+        assertThat(enter(event).code()).isEqualTo("EVENT_NOT_FOUND");
+    }
+
+    @Test
+    void an_open_event_is_deleted_only_after_it_was_closed_without_customers() {
+        var unvisited = merchant.opened(plan());
+        var visited = merchant.opened(plan());
+        assertThat(merchant.delete(unvisited).code()).isEqualTo("EVENT_STILL_OPEN");
+
+        assertThat(enter(visited).text("outcome")).isEqualTo("ADMITTED");
+        merchant.command(visited, "close");
+        merchant.command(unvisited, "close");
+
+        await().until(() -> merchant.delete(visited).code().equals("EVENT_HAS_CUSTOMERS"));
+        await().until(() -> merchant.delete(unvisited).status() == 204);
+        await().until(() -> warehouse.isReturned(unvisited));
+        assertThat(listed()).contains(visited.toString()).doesNotContain(unvisited.toString());
+    }
+
+    private List<String> listed() {
+        return admin.get("/api/events").values("id");
+    }
+
+    private Client vip() {
+        return Client.newPerson(port, TestTokens::vip);
+    }
+
+    private Answer enter(EventId event) {
+        return enter(event, Client.customer(port));
+    }
+
+    private static Answer enter(EventId event, Client customer) {
+        return customer.post("/api/events/" + event + "/entries", "{}");
+    }
+}

@@ -1,0 +1,1439 @@
+package com.winemall.order.sales;
+
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.Shop.WINDOW;
+import static com.winemall.order.sales.SalePlanJson.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Topic;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.EntryDecided;
+import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.QueueEvent.EventCalledOff;
+import com.winemall.contracts.order.QueueEvent.QueueClosed;
+import com.winemall.contracts.order.QueueEvent.QueueJoined;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.firstcome.Pools;
+import com.winemall.order.AnotherInstance;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Saga;
+import com.winemall.order.Shop;
+import com.winemall.order.sales.entry.EntryHistory;
+import com.winemall.order.live.GatewayFeed;
+import com.winemall.test.TestTokens;
+import com.winemall.test.TestTopic;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+@OrderServiceTest
+class ReleaseSaleIT {
+
+    private static final long PRICE = 9_000;
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final JdbcClient jdbc;
+    private final Counter liveReads;
+    @AutoClose private final Shop shop;
+    @AutoClose private final Merchant merchant;
+    private final Saga saga;
+    private final Client admin;
+    private final Client visitor;
+    private final Warehouse warehouse;
+    private final ProductId wine;
+    private final List<TestTopic<?>> topics = new ArrayList<>();
+
+    ReleaseSaleIT(@LocalServerPort int port, JdbcClient jdbc, MeterRegistry meters) {
+        this.jdbc = jdbc;
+        liveReads = meters.get("winemall.live.reads").counter();
+        shop = new Shop(port);
+        saga = shop.saga;
+        admin = shop.admin;
+        visitor = shop.visitor;
+        merchant = new Merchant(admin, jdbc);
+        warehouse = merchant.warehouse;
+        wine = merchant.wine;
+    }
+
+    @AfterEach
+    void close() {
+        topics.forEach(TestTopic::close);
+    }
+
+    // Many customers at once.
+
+    @Test
+    void a_crowd_gets_all_units_once() {
+        var results = open(Topics.ORDER_ENTRIES);
+        var event = merchant.opened(plan().quantity(100));
+        var crowd = Stream.generate(this::newGuest).limit(400).toList();
+
+        var answers = rush(crowd, event, 2);
+
+        var admitted = answers.stream().filter(answer -> answer.status() == 201).toList();
+        assertThat(admitted.stream().map(answer -> answer.number("number")))
+                .containsExactlyInAnyOrderElementsOf(
+                        LongStream.rangeClosed(1, 100).boxed().toList());
+        assertThat(admitted.stream().map(Answer::caller).distinct()).hasSize(100);
+        assertThat(admitted.stream().map(answer -> answer.text("orderId")).distinct()).hasSize(100);
+        assertThat(answers)
+                .filteredOn(answer -> answer.status() != 201)
+                .extracting(Answer::code)
+                .isSubsetOf("SOLD_OUT", "ALREADY_ENTERED");
+        assertThat(awaitPlaced(100, event))
+                .extracting(OrderPlaced::orderId)
+                .containsExactlyInAnyOrderElementsOf(
+                        admitted.stream().map(Answer::orderId).toList());
+        results.await(800, it -> it.eventId().equals(event));
+        assertThat(merchant.view(event).text("status")).isEqualTo("SOLD_OUT");
+        assertThat(merchant.view(event).number("remaining")).isZero();
+        var statistics = visitor.get("/api/events/" + event + "/statistics");
+        assertThat(statistics.number("requests")).isGreaterThanOrEqualTo(800);
+        assertThat(statistics.number("admitted")).isEqualTo(100);
+        assertThat(statistics.number("soldOut")).isPositive();
+        assertThat(statistics.number("paid")).isZero();
+        assertThat(statistics.number("/series/0/requests")).isPositive();
+        assertUnits(event, 100, 0, 100, 0, 0);
+        admitted.forEach(answer -> saga.cancel(answer.orderId(), CancelReason.STOCK_LOST));
+        await().until(() -> merchant.view(event).number("remaining") == 100);
+        assertUnits(event, 100, 100, 0, 0, 0);
+    }
+
+    @Test
+    void an_admitted_entry_is_an_order_of_the_event() {
+        var results = open(Topics.ORDER_ENTRIES);
+        var event = merchant.opened(plan().quantity(3).perCustomer(2));
+        var guest = newGuest();
+
+        var entry = enter(event, guest, 2);
+
+        entry.expect(201);
+        assertThat(entry.text("outcome")).isEqualTo("ADMITTED");
+        assertThat(entry.number("number")).isEqualTo(1);
+        var placed = saga.await(OrderPlaced.class, it -> event.equals(it.eventId()));
+        assertThat(placed.orderId()).isEqualTo(entry.orderId());
+        assertThat(placed.customerId()).isEqualTo(guest.id());
+        assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2));
+        assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.CANCEL);
+        assertThat(placed.paymentWindow()).isEqualTo(Duration.ofMinutes(5));
+        var order = guest.get(entry.orderId());
+        assertThat(order.text("eventId")).isEqualTo(event.toString());
+        assertThat(order.text("status")).isEqualTo("PENDING");
+        var mine = me(event, guest);
+        assertThat(mine.orderId()).isEqualTo(entry.orderId());
+        assertThat(mine.number("number")).isEqualTo(1);
+        assertThat(mine.text("receipt")).isNotEmpty();
+        var result = results.await(it -> it.eventId().equals(event));
+        assertThat(result)
+                .isEqualTo(
+                        new EntryDecided(
+                                event,
+                                guest.id(),
+                                "ADMITTED",
+                                entry.orderId(),
+                                1L,
+                                result.decidedAt()));
+    }
+
+    @Test
+    void the_same_request_gets_the_same_answer() {
+        var event = merchant.opened(plan().quantity(10).perCustomer(2));
+        var guest = newGuest();
+
+        var answers = atOnce(20, _ -> enter(event, guest.withKey("once")));
+
+        assertThat(answers.stream().map(Answer::status).distinct()).containsExactly(201);
+        assertThat(answers.stream().map(Answer::orderId).distinct()).hasSize(1);
+        assertThat(answers.stream().map(answer -> answer.number("number")).distinct())
+                .containsExactly(1L);
+        assertThat(enter(event, guest.withKey("once"), 2).code())
+                .isEqualTo("IDEMPOTENCY_KEY_REUSED");
+        var other = enter(event, guest.withKey("twice"));
+        assertThat(other.code()).isEqualTo("ALREADY_ENTERED");
+        assertThat(other.text("orderId")).isEqualTo(answers.getFirst().text("orderId"));
+        assertThat(enter(event, guest.withKey("x".repeat(256))).code())
+                .isEqualTo("INVALID_REQUEST");
+    }
+
+    @Test
+    void ineligible_customers_are_refused_and_counted() {
+        var results = open(Topics.ORDER_ENTRIES);
+        var event = merchant.opened(plan().quantity(10));
+        var account = newGuest();
+var guest = account.withToken(TestTokens.secondAccount(account.id(), Instant.now().plusSeconds(60)));
+        enter(event, newGuest()).expect(201);
+
+        var answer = enter(event, guest);
+
+        answer.assertProblem(403, "INELIGIBLE");
+        assertThat(statistic(event, "ineligible")).isEqualTo(1);
+        assertThat(statistic(event, "requests")).isEqualTo(2);
+        assertThat(results.await(it -> it.customerId().equals(account.id())).outcome()).isEqualTo("INELIGIBLE");
+    }
+
+    @Test
+    void an_account_does_not_count_in_events_that_opened_before_its_period() {
+        var event = merchant.opened(plan().quantity(10));
+        var now = Instant.now();
+        var guest = newGuest();
+        var tooLate = guest.withToken(TestTokens.secondAccount(guest.id(), now.plusSeconds(60)));
+        var inTime = guest.withToken(TestTokens.secondAccount(guest.id(), now.minusSeconds(3600)));
+
+        assertThat(enter(event, tooLate).code()).isEqualTo("INELIGIBLE");
+        enter(event, inTime).expect(201);
+    }
+
+    // Returned units.
+
+    @Test
+    void a_returned_unit_goes_to_the_first_in_the_queue() {
+        var results = open(Topics.ORDER_ENTRIES);
+        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var first = newGuest();
+        var second = newGuest();
+        var third = newGuest();
+        var entry = enter(event, first);
+        assertThat(enter(event, second).number("position")).isEqualTo(1);
+        assertThat(enter(event, third).number("position")).isEqualTo(2);
+        enter(event, second).expect(202);
+        assertThat(merchant.view(event).number("waiting")).isEqualTo(2);
+        var page = page(second);
+        var behind = page(third);
+
+        saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
+
+        var placed = saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id()));
+        assertThat(placed.eventId()).isEqualTo(event);
+        assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.RESERVE);
+        assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
+        page.awaitFrame("queue", event, "ADMITTED");
+        page.close();
+        var position = behind.awaitFrame("queue", event, "WAITING").get("position");
+        assertThat(position.asInt()).isEqualTo(1);
+        behind.close();
+        var mine = me(event, second);
+        assertThat(mine.text("outcome")).isEqualTo("ADMITTED");
+        assertThat(mine.number("number")).isEqualTo(2);
+        assertThat(mine.orderId()).isEqualTo(placed.orderId());
+        assertThat(me(event, third).number("position")).isEqualTo(1);
+        assertThat(me(event, first).code()).isEqualTo("ENTRY_NOT_FOUND");
+        results.await(it -> it.customerId().equals(second.id()) && it.outcome().equals("ADMITTED"));
+        saga.cancel(placed.orderId(), CancelReason.CUSTOMER_REQUEST);
+        awaitAdmission(event, third);
+        assertUnits(event, 1, 0, 1, 0, 0);
+    }
+
+    @Test
+    void an_event_has_its_own_time_to_pay_for_customers_from_its_queue() {
+        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var first = newGuest();
+        var second = newGuest();
+        assertThat(merchant.view(event).text("paymentWindow")).isEqualTo("PT24H");
+        assertThat(merchant.change(event, "{\"paymentWindow\":\"PT90M\"}").text("paymentWindow"))
+                .isEqualTo("PT1H30M");
+        var entry = enter(event, first);
+        enter(event, second);
+
+        saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
+
+        saga.await(entry.orderId(), OrderPlaced.class);
+        // The second message is repeated from the stored order.
+        var order =
+                saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id())).orderId();
+        jdbc.sql("update customer_order set due_at = now() where id = ?")
+                .param(order.value())
+                .update();
+        saga.await(2, order, OrderPlaced.class);
+        assertThat(placedOf(event))
+                .extracting(OrderPlaced::customerId, OrderPlaced::paymentWindow, OrderPlaced::zone)
+                .containsExactlyInAnyOrder(
+                        tuple(first.id(), Duration.ofMinutes(5), "Asia/Seoul"),
+                        tuple(second.id(), Duration.ofMinutes(90), "Asia/Seoul"));
+    }
+
+    @Test
+    void a_customer_leaves_the_queue_and_the_others_move_up() {
+        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var admitted = newGuest();
+        var second = newGuest();
+        var third = newGuest();
+        enter(event, admitted);
+        enter(event, second);
+        enter(event, third);
+        var otherTab = page(second);
+
+        var left = leave(event, second);
+
+        left.expect(204);
+        otherTab.awaitFrame("queue", event, "LEFT");
+        otherTab.close();
+        assertThat(me(event, second).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertThat(me(event, third).number("position")).isEqualTo(1);
+        assertThat(merchant.view(event).number("waiting")).isEqualTo(1);
+        for (var guest : List.of(second, admitted, newGuest())) {
+            leave(event, guest).assertProblem(404, "NOT_IN_QUEUE");
+        }
+        assertThat(leave(new EventId(UUID.randomUUID()), second).code())
+                .isEqualTo("EVENT_NOT_FOUND");
+        assertThat(enter(event, second).number("position")).isEqualTo(2);
+        assertUnits(event, 1, 0, 1, 0, 0);
+    }
+
+    @Test
+    void a_deleted_account_loses_its_place_in_the_queue_and_the_others_move_up() {
+        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var admitted = newGuest();
+        var gone = newGuest();
+        var next = newGuest();
+        var entry = enter(event, admitted);
+        enter(event, gone);
+        enter(event, next);
+
+        var members = open(Topics.USER_EVENTS);
+        var left = new CustomerLeft(gone.id(), 2, Instant.now());
+        members.send(left);
+        members.send(left);
+        await().untilAsserted(() -> assertThat(me(event, next).number("position")).isEqualTo(1));
+        saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
+
+        awaitAdmission(event, next);
+        assertThat(me(event, gone).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertUnits(event, 1, 0, 1, 0, 0);
+    }
+
+    @Test
+    void without_a_queue_a_returned_unit_is_for_the_next_customer() {
+        var event = merchant.opened(plan().quantity(1));
+        var first = newGuest();
+        var entry = enter(event, first);
+        assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
+
+        accept(entry.orderId(), Duration.ofMillis(300));
+        first.awaitStatus(entry.orderId(), "TIMEOUT");
+        assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
+        saga.cancel(entry.orderId(), CancelReason.PAYMENT_TIMEOUT);
+
+        await().until(() -> merchant.view(event).number("remaining") == 1);
+        assertThat(merchant.view(event).text("status")).isEqualTo("OPEN");
+        var again = enter(event, first);
+        again.expect(201);
+        assertThat(again.number("number")).isEqualTo(2);
+        assertThat(again.orderId()).isNotEqualTo(entry.orderId());
+        assertThat(statistic(event, "timedOut")).isEqualTo(1);
+    }
+
+    @Test
+    void paid_units_count_for_the_limit_until_they_are_refunded() {
+        var event = merchant.opened(plan().quantity(5).perCustomer(2));
+        var guest = newGuest();
+        var entry = enter(event, guest);
+        shop.pay(toPay(entry.orderId(), guest), guest);
+
+        assertUnits(event, 5, 4, 0, 1, 0);
+        assertThat(statistic(event, "paid")).isEqualTo(1);
+        var second = enter(event, guest);
+        second.expect(201);
+        shop.pay(toPay(second.orderId(), guest), guest);
+        assertThat(enter(event, guest).code()).isEqualTo("ALREADY_ENTERED");
+        guest.post(entry.orderId(), "cancellation");
+        assertThat(enter(event, guest).code()).isEqualTo("ALREADY_ENTERED");
+        saga.cancel(entry.orderId(), CancelReason.CUSTOMER_REQUEST);
+        await().until(() -> merchant.view(event).number("remaining") == 4);
+        enter(event, guest).expect(201);
+        assertUnits(event, 5, 3, 1, 1, 0);
+        assertThat(statistic(event, "cancelled")).isEqualTo(1);
+    }
+
+    // The waiting room.
+
+    @Test
+    void arrivals_above_the_rate_get_a_ticket_of_the_waiting_room() {
+        var event = merchant.opened(plan().quantity(10).arrivalsPerSecond(1));
+        enter(event, newGuest()).expect(201);
+        var guest = newGuest();
+
+        var queued = enter(event, guest);
+
+        queued.expect(202);
+        assertThat(queued.text("outcome")).isEqualTo("QUEUED");
+        assertThat(queued.number("position")).isEqualTo(1);
+        assertThat(queued.number("retryAfter")).isEqualTo(1);
+        assertThat(queued.header("Retry-After")).isEqualTo("1");
+        var ticket = queued.text("ticket");
+        assertThat(me(event, guest).text("ticket")).isEqualTo(ticket);
+        assertThat(enter(event, guest.with("Queue-Ticket", ticket)).text("outcome"))
+                .isEqualTo("QUEUED");
+        assertThat(enter(event, newGuest().with("Queue-Ticket", ticket)).code())
+                .isEqualTo("INVALID_TICKET");
+        assertThat(enter(event, guest.with("Queue-Ticket", "forged")).code())
+                .isEqualTo("INVALID_TICKET");
+        await().until(() -> enter(event, guest.with("Queue-Ticket", ticket)).status() == 201);
+        assertThat(statistic(event, "queued")).isEqualTo(1);
+    }
+
+    // Opening and closing.
+
+    @Test
+    void an_event_contains_the_servers_time_for_countdowns() {
+        var scheduled = merchant.created(plan());
+        var open = merchant.opened(plan());
+        var before = Instant.now().minusMillis(1);
+
+        for (var event : List.of(scheduled, open)) {
+            assertThat(merchant.view(event).time("now")).isBetween(before, Instant.now());
+        }
+    }
+
+    @Test
+    void an_event_opens_at_its_start() {
+        var startsAt = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
+        var event = merchant.created(plan().quantity(5).startsAt(startsAt));
+        assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
+        assertThat(merchant.view(event).number("remaining")).isEqualTo(5);
+        await().until(() -> !warehouse.allotments(event).isEmpty() && hasPool(event));
+
+        assertThat(Instant.now()).isBefore(startsAt);
+        var early = enter(event, newGuest());
+        assertThat(early.code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
+        await().pollInterval(Duration.ofMillis(5))
+                .until(() -> enter(event, newGuest()).status() == 201);
+        assertThat(firstArrival(event)).as("of a click just before it").isEqualTo(startsAt);
+        assertThat(merchant.view(event).text("status")).isEqualTo("OPEN");
+    }
+
+    @Test
+    void a_batch_of_entries_gets_the_answers_of_single_ones_or_is_told_to_come_alone() {
+        var event = merchant.opened(plan().quantity(1));
+        var unknown = new EventId(UUID.randomUUID());
+        var first = newGuest();
+
+        var replies =
+                batch(
+                        List.of(
+                                batched(event, "no token"),
+                                batched(event, first.token()),
+                                batched(unknown, first.token()),
+                                batched(event, newGuest().token())));
+
+        assertThat(replies.at("/0/response/status").asInt()).isEqualTo(401);
+        assertThat(replies.get(2)).isEmpty();
+        var admitted = JSON.readTree(replies.at("/1/response/body").asString());
+        assertThat(replies.at("/1/response/status").asInt()).isEqualTo(201);
+        assertThat(replies.at("/1/response/headers/Location").asString())
+                .isEqualTo("/api/orders/" + admitted.path("orderId").asString());
+        assertThat(admitted.path("orderId")).isEqualTo(me(event, first).at("orderId"));
+        assertThat(replies.at("/3/response/status").asInt()).isEqualTo(409);
+        assertThat(JSON.readTree(replies.at("/3/response/body").asString()))
+                .isEqualTo(enter(event, newGuest()).body());
+    }
+
+    @Test
+    void in_the_holidays_a_batch_admits_no_entry() {
+        var event = merchant.opened(plan().quantity(1));
+        var holiday =
+                "{\"until\":\"%s\",\"message\":{\"ko\":\"휴무\",\"en\":\"Away\"}}"
+                        .formatted(Instant.now().plusSeconds(60));
+        admin.put("/api/closure", holiday).expect(200);
+        try {
+            assertThat(
+                            batch(List.of(batched(event, newGuest().token())))
+                                    .at("/0/response/body")
+                                    .asString())
+                    .contains("SHOP_CLOSED");
+            assertThat(enter(event, newGuest()).code()).isEqualTo("SHOP_CLOSED");
+        } finally {
+            admin.delete("/api/closure");
+        }
+    }
+
+    @Test
+    void the_sagas_of_a_crowd_start_when_it_has_its_answers() {
+        var event = merchant.opened(plan().quantity(20));
+        var crowd = Stream.generate(() -> batched(event, newGuest().token())).limit(20).toList();
+
+        assertThat(batch(crowd))
+                .allSatisfy(it -> assertThat(it.at("/response/status").asInt()).isEqualTo(201));
+
+        assertThat(awaitPlaced(20, event)).hasSize(20);
+    }
+
+    @Test
+    void an_entry_that_throws_fails_alone() {
+        var event = merchant.opened(plan().quantity(5));
+        var unlucky = newGuest();
+        jdbc.sql(
+                        "alter table customer_order add constraint unlucky check (customer_id <> '%s')"
+                                .formatted(unlucky.id()))
+                .update();
+        try {
+            var replies =
+                    batch(
+                            Stream.of(newGuest(), unlucky, newGuest())
+                                    .map(guest -> batched(event, guest.token()))
+                                    .toList());
+
+            assertThat(replies)
+                    .extracting(it -> it.at("/response/status").asInt())
+                    .containsExactly(201, 503, 201);
+        } finally {
+            jdbc.sql("alter table customer_order drop constraint unlucky").update();
+        }
+        assertThat(awaitPlaced(3, event)).as("the entry is stored once it can be").hasSize(3);
+    }
+
+    private JsonNode batch(List<Map<String, Object>> entries) {
+        return visitor.post("/batches/entries", JSON.writeValueAsString(Map.of("entries", entries)))
+                .at("/replies");
+    }
+
+    private static Map<String, Object> batched(EventId event, String token) {
+        return Map.of("poolId", event.toString(), "token", token, "quantity", 1);
+    }
+
+    @Test
+    void an_operator_can_open_an_event_early() {
+        var event = merchant.created(plan().quantity(5).startsAt(Instant.now().plusSeconds(600)));
+        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_NOT_OPEN");
+
+        var opened = merchant.command(event, "open");
+
+        opened.expect(200);
+        assertThat(opened.text("status")).isEqualTo("OPEN");
+        assertThat(opened.number("price")).isEqualTo(PRICE);
+        enter(event, newGuest()).expect(201);
+        merchant.command(event, "open").expect(200);
+        assertThat(warehouse.allotments(event)).hasSize(1);
+    }
+
+    @Test
+    void an_event_without_enough_stock_stays_scheduled_with_the_reason() {
+        warehouse.has(wine, 4);
+        var event = merchant.created(plan().quantity(5).startsAt(Instant.now().plusSeconds(600)));
+
+        var refused = merchant.command(event, "open");
+
+        refused.assertProblem(409, "NOT_ENOUGH_STOCK");
+        assertThat(refused.number("available")).isEqualTo(4);
+        assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
+        assertThat(merchant.view(event).text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(merchant.view(event).number("available")).isEqualTo(4);
+        warehouse.has(wine, 5);
+        merchant.command(event, "open").expect(200);
+        assertThat(merchant.view(event).has("reason")).isFalse();
+    }
+
+    @Test
+    void a_planned_event_asks_for_its_units_at_once_and_says_how_many_are_missing() {
+        warehouse.has(wine, 4);
+
+        var answer = admin.post("/api/events", plan().product(wine).quantity(10).json());
+
+        var event = new EventId(UUID.fromString(answer.text("id")));
+        assertThat(answer.number("missing")).isEqualTo(6);
+        assertThat(answer.text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
+        warehouse.receives(event, 6);
+        await().until(() -> !merchant.view(event).has("missing"));
+        assertThat(merchant.change(event, "{\"quantity\":12}").number("missing")).isEqualTo(2);
+        assertThat(warehouse.earmarks(event))
+                .extracting(EarmarkStock::version, EarmarkStock::quantity)
+                .containsExactly(tuple(1, 10), tuple(2, 12));
+        assertThat(admin.get("/audit/sale-events?limit=1000").body().toString())
+                .contains(event.toString());
+        merchant.command(event, "close");
+        merchant.awaitStored(event, "CLOSED");
+        assertThat(warehouse.isReturned(event)).isTrue();
+    }
+
+    @Test
+    void an_earmark_is_repeated_in_case_the_news_of_more_units_is_lost() {
+        warehouse.has(wine, 4);
+        var event = merchant.created(plan().quantity(10).startsAt(Instant.now().plusSeconds(600)));
+        await().until(() -> merchant.view(event).has("missing"));
+
+        
+        warehouse.has(wine, 10);
+        jdbc.sql(
+                        "update sale set due_at = due_at - interval '30 seconds' where id = ?")
+                .param(event.value())
+                .update();
+
+        await().until(() -> !merchant.view(event).has("missing"));
+        assertThat(merchant.storedStatus(event)).isEqualTo("SCHEDULED");
+    }
+
+    
+
+    @Test
+    void an_event_without_enough_stock_at_its_start_retries() {
+        warehouse.has(wine, 0);
+        var event = merchant.created(plan().quantity(5).startsAt(Instant.now()));
+        await().until(() -> merchant.view(event).has("reason"));
+
+        warehouse.has(wine, 5);
+
+        merchant.awaitStatus(event, "OPEN");
+    }
+
+    @Test
+    void while_product_service_is_down_opening_answers_503_and_works_later() {
+        var event = merchant.created(plan().quantity(5).startsAt(Instant.now().plusSeconds(600)));
+        warehouse.silent(true);
+
+        var unanswered = merchant.command(event, "open");
+
+        unanswered.expect(503);
+        assertThat(unanswered.header("Retry-After")).isNotEmpty();
+        warehouse.silent(false);
+        merchant.awaitStatus(event, "OPEN");
+        assertThat(warehouse.allotments(event).stream().distinct()).hasSize(1);
+    }
+
+    @Test
+    void a_closed_event_keeps_its_units_until_no_order_needs_them() {
+        var queues = open(Topics.ORDER_QUEUES);
+        var event = merchant.opened(plan().quantity(2).waitingLine());
+        var guest = newGuest();
+        var late = newGuest();
+        var entry = enter(event, guest.withKey("lost answer"));
+        enter(event, newGuest()).expect(201);
+        enter(event, late).expect(202);
+        assertThat(visitor.get("/api/events/" + event + "/admissions").code())
+                .isEqualTo("WRONG_STATUS");
+
+        var closed = merchant.command(event, "close");
+
+        assertThat(closed.text("status")).isEqualTo("CLOSED");
+        assertThat(enter(event, newGuest().withKey("too late")).code()).isEqualTo("EVENT_CLOSED");
+        assertThat(enter(event, guest).code()).isEqualTo("EVENT_CLOSED");
+        assertThat(enter(event, guest.withKey("lost answer")).text("orderId"))
+                .isEqualTo(entry.text("orderId"));
+        merchant.awaitStored(event, "SETTLED");
+        assertThat(me(event, late).code()).isEqualTo("ENTRY_NOT_FOUND");
+        var joined = (QueueJoined) queues.await(it -> it.customerId().equals(late.id()));
+        assertThat(joined.position()).isEqualTo(1);
+        var unserved =
+                queues.await(it -> it instanceof QueueClosed && it.customerId().equals(late.id()));
+        assertThat(unserved.eventName()).isEqualTo("Noon");
+        assertThat(unserved.ticket()).isEqualTo(joined.ticket());
+        assertThat(me(event, guest).text("orderId")).isEqualTo(entry.text("orderId"));
+        assertThat(warehouse.isReturned(event)).isFalse();
+        awaitPlaced(2, event).forEach(it -> accept(it.orderId()));
+        merchant.awaitStored(event, "CLOSED");
+        assertThat(warehouse.isReturned(event)).isTrue();
+        saga.cancel(entry.orderId(), CancelReason.CUSTOMER_REQUEST);
+        await().untilAsserted(() -> assertUnits(event, 2, 0, 1, 0, 1));
+        assertThat(merchant.command(event, "open").code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.command(event, "pause").code()).isEqualTo("WRONG_STATUS");
+        merchant.command(event, "close").expect(200);
+        assertThat(merchant.view(event).number("remaining")).isZero();
+    }
+
+    // Calling off.
+
+    @Test
+    void calling_an_event_off_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
+        var queues = open(Topics.ORDER_QUEUES);
+        var event = merchant.opened(plan().quantity(4).waitingLine());
+        var guests = Stream.generate(this::newGuest).limit(5).toList();
+        var entries = guests.stream().map(guest -> enter(event, guest)).toList();
+        var paid = entries.get(0).orderId();
+        var unpaid = entries.get(1).orderId();
+        var pending = entries.get(2).orderId();
+        var paying = entries.get(3).orderId();
+        shop.pay(toPay(paid, guests.get(0)), guests.get(0));
+        wish(event, guests.get(0), 1);
+        accept(unpaid);
+        var payment = shop.startPaying(toPay(paying, guests.get(3)), guests.get(3));
+        var path = "/api/events/" + event + "/cancellation";
+        assertThat(admin.post(path, "{\"message\":\" \"}").code()).isEqualTo("INVALID_REQUEST");
+        guests.get(0).post(path, "{\"message\":\"No.\"}").expect(403);
+        admin.get(path).expect(404);
+
+        admin.post(path, "{\"message\":\"Corked.\"}").expect(200);
+
+        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_CLOSED");
+        assertThat(merchant.view(event).text("calledOff")).isEqualTo("Corked.");
+        saga.await(pending, OrderCancelRequested.class);
+        saga.cancel(pending, CancelReason.OPERATOR);
+        await().until(() -> admin.get(path).number("open") == 1);
+        assertThat(admin.get(path).at("/finished").asBoolean()).isFalse();
+        saga.commitStock(paying);
+        payment.join();
+        for (var order : List.of(paid, paying)) {
+            assertThat(saga.await(order, OrderRefunded.class).amount()).isEqualTo(PRICE);
+        }
+        admin.post(path, "{\"message\":\"Again.\"}");
+        var done = await().until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
+        assertThat(done.number("cancelled")).isEqualTo(4);
+        assertThat(done.number("told")).isEqualTo(5);
+        queues.await(
+                5,
+                it ->
+                        it instanceof EventCalledOff off
+                                && off.eventId().equals(event)
+                                && off.message().equals("Corked."));
+        assertThat(queues.messages())
+                .noneMatch(it -> it instanceof QueueClosed && it.eventId().equals(event));
+        merchant.awaitStored(event, "CLOSED");
+        var wish = wishes(event).text("/content/0/id");
+        assertThat(grant(event, wish, 1).code()).isEqualTo("WRONG_STATUS");
+        assertUnits(event, 4, 0, 1, 2, 1);
+    }
+
+    @Test
+    void a_call_off_that_fails_halfway_goes_on_where_it_stopped() {
+        var event = merchant.opened(plan().quantity(120));
+        rush(Stream.generate(this::newGuest).limit(120).toList(), event, 1);
+        // Until the event is settled, steps tell no customer, and none of them would fail.
+        merchant.command(event, "close");
+        merchant.awaitStored(event, "SETTLED");
+        var path = "/api/events/" + event + "/cancellation";
+        var cancelled =
+                jdbc.sql("select count(cancel_reason) from customer_order where event_id = :id")
+                        .param("id", event.value());
+        // The second step fails at its last statement, as if the process had died before the
+        // commit.
+        jdbc.sql("create sequence crashes").update();
+        jdbc.sql(
+                        """
+                        create trigger crash before update of told on sale for each row
+                        when (1 / (case when old.told = 120 and old.cancellation_due_at
+                                             <> new.cancellation_due_at then nextval('crashes') * 0 end) = 0)
+                        execute function suppress_redundant_updates_trigger()
+                        """)
+                .update();
+        try {
+            admin.post(path, "{\"message\":\"Corked.\"}");
+            await().until(() ->
+                    jdbc.sql("select last_value from crashes").query(Long.class).single() > 1);
+            assertThat(cancelled.query(Long.class).single()).isEqualTo(100);
+        } finally {
+            jdbc.sql("drop sequence crashes cascade").update();
+        }
+
+        await().until(() -> cancelled.query(Long.class).single() == 120);
+        awaitPlaced(120, event).forEach(it -> saga.cancel(it.orderId(), CancelReason.OPERATOR));
+        var done = await().until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
+        assertThat(done.number("cancelled")).isEqualTo(120);
+        assertThat(done.number("told")).isEqualTo(120);
+    }
+
+    @Test
+    void a_call_off_cancels_orders_before_all_admissions_are_stored() {
+        var event = merchant.opened(plan().quantity(2));
+        var guest = newGuest();
+        var order = enter(event, guest).orderId();
+        accept(order);
+        guest.awaitStatus(order, "NOTPAYED");
+        var path = "/api/events/" + event + "/cancellation";
+        var move = "update sale set status = ? where id = ?";
+        // Its pool does not settle, as without Redis.
+        jdbc.sql(move).params("CLOSING", event.value()).update();
+
+        admin.post(path, "{\"message\":\"Corked.\"}");
+
+        guest.awaitStatus(order, "CANCELLED");
+        assertThat(admin.get(path).number("told")).isZero();
+        assertThat(admin.get(path).at("/finished").asBoolean()).isFalse();
+        jdbc.sql(move).params("OPEN", event.value()).update();
+        merchant.command(event, "close");
+        await().until(() -> admin.get(path).at("/finished").asBoolean());
+        assertThat(admin.get(path).number("told")).isEqualTo(1);
+    }
+
+    // More units.
+
+    @Test
+    void more_units_for_a_sold_out_event_go_to_its_queue_first() {
+        warehouse.has(wine, 4);
+        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var guests = Stream.generate(this::newGuest).limit(3).toList();
+        guests.forEach(guest -> enter(event, guest));
+        var end = Instant.now().plusSeconds(5_000).truncatedTo(ChronoUnit.MICROS).toString();
+        var more = "{\"quantity\":%d,\"endsAt\":\"%s\"}";
+
+        var refused = merchant.change(event, more.formatted(5, end));
+        assertThat(refused.code()).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(refused.number("available")).isEqualTo(4);
+        assertThat(merchant.view(event).text("endsAt")).isNotEqualTo(end);
+        var grown = merchant.change(event, more.formatted(4, end));
+        warehouse.repeats(warehouse.allotments(event));
+
+        assertThat(grown.number("quantity")).isEqualTo(4);
+        assertThat(grown.text("endsAt")).isEqualTo(end);
+        assertThat(awaitPlaced(3, event)).hasSize(3);
+        assertThat(me(event, guests.get(1)).number("number")).isEqualTo(2);
+        assertThat(me(event, guests.get(2)).number("number")).isEqualTo(3);
+        assertThat(enter(event, newGuest()).number("number")).isEqualTo(4);
+        assertThat(enter(event, newGuest()).text("outcome")).isEqualTo("WAITING");
+        assertUnits(event, 4, 0, 4, 0, 0);
+    }
+
+    @Test
+    void a_pool_that_settles_locks_its_event_first_like_one_that_grows(
+            @Autowired Pools pools, @Autowired TransactionOperations transaction) {
+        var event = merchant.opened(plan().quantity(1));
+        var id = event.value();
+        var isWaitedFor =
+                "select exists (select from pg_stat_activity where ? = any(pg_blocking_pids(pid)))";
+
+        transaction.executeWithoutResult(_ -> {
+            int session =
+                    jdbc.sql("select pg_backend_pid() from sale where id = ? for update")
+                            .param(id)
+                            .query(Integer.class)
+                            .single();
+            Thread.startVirtualThread(() -> pools.close(id));
+            await().until(() -> jdbc.sql(isWaitedFor).param(session).query(Boolean.class).single());
+            // Shorter than PostgreSQL takes to end a deadlock.
+            jdbc.sql("set local lock_timeout = '500ms'").update();
+            // By nothing, so that the pool still agrees with its event.
+            pools.grow(id, 0);
+        });
+
+        merchant.awaitStored(event, "CLOSED");
+    }
+
+    // Wishes for more.
+
+    @Test
+    void what_an_event_leaves_goes_to_its_wishes_before_it_is_returned() {
+        var event = merchant.opened(plan().quantity(5));
+        var guests = Stream.generate(this::newGuest).limit(3).toList();
+        for (var guest : guests) {
+            var entry = enter(event, guest);
+            accept(entry.orderId());
+            wish(event, guest, 2);
+        }
+
+        merchant.command(event, "close");
+
+        var first = wished(guests.get(0));
+        var second = wished(guests.get(1));
+        assertThat(first.eventId()).isEqualTo(event);
+        assertThat(first.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
+        assertThat(first.paymentWindow()).isEqualTo(Duration.ofHours(24));
+        accept(first.orderId());
+        accept(second.orderId(), Duration.ofMillis(500));
+        guests.get(1).awaitStatus(second.orderId(), "TIMEOUT");
+        assertThat(warehouse.isReturned(event)).isFalse();
+        assertThat(wishes(event).text("/content/0/customerId"))
+                .isEqualTo(guests.get(2).id().toString());
+
+        saga.cancel(second.orderId(), CancelReason.PAYMENT_TIMEOUT);
+
+        var third = wished(guests.get(2));
+        assertThat(third.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
+        saga.cancel(third.orderId(), CancelReason.STOCK_OUT);
+        merchant.awaitStored(event, "CLOSED");
+        assertThat(placedOf(event)).hasSize(6);
+        assertUnits(event, 5, 0, 3, 0, 2);
+    }
+
+    @Test
+    void staff_grant_a_late_wish_once_from_what_is_for_sale() {
+        var event = merchant.opened(plan().quantity(5));
+        var guest = newGuest();
+        var entry = enter(event, guest);
+        wish(event, guest, 3).expect(200);
+        var early = wishes(event).text("/content/0/id");
+        assertThat(grant(event, early, 2).code()).isEqualTo("EVENT_NOT_CLOSED");
+        withdraw(event, guest);
+        accept(entry.orderId());
+        merchant.command(event, "close");
+        merchant.awaitStored(event, "CLOSED");
+        wish(event, guest, 3);
+        var id = wishes(event).text("/content/0/id");
+        assertThat(grant(event, id, 4).code()).isEqualTo("INVALID_REQUEST");
+
+        var refusal = inBackground(() -> grant(event, id, 2));
+        var refused = granted(guest, null);
+        saga.cancel(refused.orderId(), CancelReason.STOCK_OUT);
+        assertThat(refusal.join().code()).isEqualTo("NOT_ENOUGH_STOCK");
+        var grants =
+                Stream.generate(() -> inBackground(() -> grant(event, id, 2))).limit(3).toList();
+        var placed = granted(guest, refused.orderId());
+        accept(placed.orderId());
+
+        assertThat(grants.stream().map(CompletableFuture::join).map(Answer::orderId))
+                .containsOnly(placed.orderId());
+        assertThat(grants.stream().map(CompletableFuture::join).map(Answer::code))
+                .containsExactlyInAnyOrder("", "WISH_GRANTED", "WISH_GRANTED");
+        assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2, PRICE));
+        assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.CANCEL);
+        assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
+        var mine = guest.get("/api/events/" + event + "/wishes/me");
+        assertThat(mine.number("granted")).isEqualTo(2);
+        assertThat(mine.orderId()).isEqualTo(placed.orderId());
+        assertThat(withdraw(event, guest).code()).isEqualTo("WISH_GRANTED");
+        assertThat(wish(event, guest, 1).code()).isEqualTo("WISH_GRANTED");
+    }
+
+    @Test
+    void the_wish_of_a_customer_with_too_many_unpaid_bottles_is_not_granted() {
+        var event = merchant.opened(plan().quantity(5));
+        var guest = newGuest();
+        var entry = enter(event, guest);
+        accept(entry.orderId());
+        merchant.command(event, "close");
+        merchant.awaitStored(event, "CLOSED");
+        wish(event, guest, 2);
+        var id = wishes(event).text("/content/0/id");
+        var unpaid = guest.order(wine, 999).orderId();
+
+        var refused = grant(event, id, 2);
+
+        refused.assertProblem(409, "CUSTOMER_OWES_PAYMENTS");
+        var allowed = inBackground(() -> grant(event, id, 1));
+        var placed = granted(guest, unpaid);
+        accept(placed.orderId());
+        assertThat(allowed.join().number("granted")).isEqualTo(1);
+    }
+
+    @Test
+    void staff_see_wishes_in_order_without_those_withdrawn_and_those_of_former_customers() {
+        var event = merchant.opened(plan().quantity(5));
+        var guests = Stream.generate(this::newGuest).limit(4).toList();
+        guests.forEach(guest -> {
+            enter(event, guest);
+            wish(event, guest, 2);
+        });
+
+        wish(event, guests.getFirst(), 3);
+        withdraw(event, guests.get(1)).expect(204);
+        jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
+                .param("id", guests.get(2).id().value())
+                .update();
+
+        assertThat(wish(event, newGuest(), 1).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertThat(guests.get(1).get("/api/events/" + event + "/wishes/me").number("quantity"))
+                .isZero();
+        assertThat(wishes(event).at("/content").valueStream())
+                .extracting(it -> it.get("customerId").asString(), it -> it.get("quantity").asInt())
+                .containsExactly(
+                        tuple(guests.getFirst().id().toString(), 3),
+                        tuple(guests.getLast().id().toString(), 2));
+    }
+
+    @Test
+    void an_event_closes_at_its_end_with_or_without_units() {
+        warehouse.has(wine, 0);
+        var never = merchant.created(plan().openFor(Duration.ofMillis(1_500)));
+        var other = new ProductId(UUID.randomUUID());
+        warehouse.has(other, 10);
+        var event = merchant.created(plan().product(other).openFor(Duration.ofMillis(1_500)));
+
+        merchant.awaitStored(never, "CLOSED");
+        merchant.awaitStored(event, "CLOSED");
+        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_CLOSED");
+        assertThat(warehouse.isReturned(event)).isTrue();
+        assertThat(warehouse.isReturned(never)).isTrue();
+    }
+
+    @Test
+    void a_paused_event_admits_no_customer_and_resumes_unchanged() {
+        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var guest = newGuest();
+        var waiting = newGuest();
+        var entry = enter(event, guest);
+        enter(event, waiting);
+
+        var paused = merchant.command(event, "pause");
+
+        assertThat(paused.text("status")).isEqualTo("PAUSED");
+        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_NOT_OPEN");
+        saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
+        await().until(() -> merchant.view(event).number("remaining") == 1);
+        assertThat(me(event, waiting).text("outcome")).isEqualTo("WAITING");
+        var resumed = merchant.command(event, "resume");
+        resumed.expect(200);
+        awaitAdmission(event, waiting);
+    }
+
+    // Receipts and the admission log.
+
+    @Test
+    void a_receipt_and_the_log_of_admissions_agree(@TempDir Path directory) throws Exception {
+        var event = merchant.opened(plan().quantity(5));
+        var first = enter(event, newGuest()).text("receipt");
+        var second = enter(event, newGuest()).text("receipt");
+        merchant.command(event, "close");
+
+        var log =
+                await().until(
+                                () -> visitor.get("/api/events/" + event + "/admissions"),
+                                it -> it.status() == 200);
+        var keys = visitor.get("/api/events/receipt-keys").content();
+
+        assertThat(log.header("Content-Type")).startsWith("application/x-ndjson");
+        var verifier = new LogVerifier(directory, event, keys);
+        var renumbered = log.content().replace("\"number\":2", "\"number\":3");
+        var forged =
+                first.substring(0, first.lastIndexOf('.'))
+                        + second.substring(second.lastIndexOf('.'));
+        assertThat(verifier.verify(log.content(), second))
+                .isEqualTo("2 admitted; the receipt is number 2\n");
+        assertThat(verifier.verify(renumbered, second)).contains("line 3 does not follow");
+        assertThat(verifier.verify(log.content(), forged)).contains("the receipt is not signed");
+        var lines = log.content().lines().toList();
+        var swapped =
+                verifier.linked(
+                        List.of(
+                                lines.get(1).replace("\"number\":2", "\"number\":1"),
+                                lines.get(0).replace("\"number\":1", "\"number\":2"),
+                                lines.get(2)));
+        assertThat(verifier.verify(swapped, second))
+                .contains("line 2 came before the one above it");
+        for (var change :
+                Map.of("\"units\":1", "\"units\":2", "\"admittedAt\":\"2", "\"admittedAt\":\"3")
+                        .entrySet()) {
+            var changed =
+                    verifier.linked(
+                            List.of(
+                                    lines.get(0),
+                                    lines.get(1).replace(change.getKey(), change.getValue()),
+                                    lines.get(2)));
+            assertThat(verifier.verify(changed, second))
+                    .containsPattern("the receipt has (other units|another time)");
+        }
+    }
+
+    // Invalid requests.
+
+    @Test
+    void invalid_events_are_refused() {
+        var wrongs =
+                List.of(
+                        "{}",
+                        "{'name':' '}",
+                        "{'name':null}",
+                        "{'productId':null}",
+                        "{'productId':'wine'}",
+                        "{'quantity':0}",
+                        "{'quantity':-1}",
+                        "{'quantity':1000001}",
+                        "{'quantity':1.5}",
+                        "{'quantity':'ten'}",
+                        "{'price':0}",
+                        "{'price':-1}",
+                        "{'startsAt':null}",
+                        "{'startsAt':'2200-01-01T00:00:00Z'}",
+                        "{'startsAt':'tomorrow'}",
+                        "{'endsAt':null}",
+                        "{'endsAt':'2020-01-01T00:00:00Z'}",
+                        "{'perCustomer':0}",
+                        "{'perCustomer':1000}",
+                        "{'waitingLine':'perhaps'}",
+                        "{'arrivalsPerSecond':-1}",
+                        "{'safeguards':{'lotteryWindow':'PT0S'}}",
+                        "{'safeguards':{'lotteryWindow':'PT11M'}}",
+                        "{'safeguards':{'confirmedBefore':'2200-01-01T00:00:00Z'}}",
+                        "{'paymentWindow':'PT0S'}",
+                        "{'paymentWindow':'P31D'}",
+                        "{'paymentWindow':'a day'}");
+        for (var wrong : wrongs) {
+            var body = JSON.createObjectNode();
+            if (!wrong.equals("{}")) {
+                body.setAll((ObjectNode) JSON.readTree(plan().json()));
+                JSON.readTree(wrong.replace('\'', '"'))
+                        .properties()
+                        .forEach(field -> body.set(field.getKey(), field.getValue()));
+            }
+
+            var answer = admin.post("/api/events", body.toString());
+
+            assertThat(answer.status()).as(wrong).isEqualTo(400);
+            assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
+            assertThat(answer.invalidField()).isNotEmpty();
+        }
+    }
+
+    @Test
+    void two_events_of_one_product_have_separate_units() {
+        var one = merchant.opened(plan().quantity(1));
+        var other = merchant.opened(plan().quantity(2));
+        var guest = newGuest();
+
+        enter(one, guest).expect(201);
+        assertThat(enter(one, newGuest()).code()).isEqualTo("SOLD_OUT");
+        enter(other, guest).expect(201);
+        assertThat(merchant.view(other).number("remaining")).isEqualTo(1);
+    }
+
+    @Test
+    void an_idempotency_key_creates_one_event() {
+        var body = plan().json();
+
+        var first = admin.withKey("noon").post("/api/events", body);
+        var again = admin.withKey("noon").post("/api/events", body);
+
+        first.expect(201);
+        assertThat(first.header("Location")).isEqualTo("/api/events/" + first.text("id"));
+        assertThat(withoutNow(again)).isEqualTo(withoutNow(first));
+        assertThat(withoutNow(visitor.get("/api/events/" + first.text("id"))))
+                .isEqualTo(withoutNow(first));
+        assertThat(visitor.get("/api/events?size=1").text("/content/0/id"))
+                .isEqualTo(first.text("id"));
+        assertThat(visitor.get("/api/events?size=1&after=" + first.text("id")).body().toString())
+                .doesNotContain(first.text("id"));
+    }
+
+    @Test
+    void invalid_entries_are_refused() {
+        var event = merchant.opened(plan().quantity(10).perCustomer(2));
+        var guest = newGuest();
+        var entries = "/api/events/" + event + "/entries";
+
+        for (var quantity : List.of("0", "-1", "3", "1.5", "\"two\"", "10000000000")) {
+            var answer = guest.post(entries, "{\"quantity\":" + quantity + "}");
+            assertThat(answer.code()).as(quantity).isEqualTo("INVALID_REQUEST");
+            assertThat(answer.invalidField()).isEqualTo("quantity");
+        }
+        assertThat(guest.post(entries, "{").code()).isEqualTo("INVALID_REQUEST");
+        visitor.post(entries).expect(401);
+        assertThat(me(event, guest).code()).isEqualTo("ENTRY_NOT_FOUND");
+        guest.post(entries, "{}").expect(201);
+    }
+
+    @Test
+    void entering_an_unknown_event_answers_404() {
+        var nowhere = new EventId(UUID.randomUUID());
+
+        assertThat(enter(nowhere, newGuest()).code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(me(nowhere, newGuest()).code()).isEqualTo("EVENT_NOT_FOUND");
+        for (var path : List.of("", "/statistics", "/audit", "/admissions")) {
+            assertThat(admin.get("/api/events/" + nowhere + path).code())
+                    .as(path)
+                    .isEqualTo("EVENT_NOT_FOUND");
+        }
+        for (var what : List.of("open", "close", "pause", "resume")) {
+            assertThat(merchant.command(nowhere, what).code())
+                    .as(what)
+                    .isEqualTo("EVENT_NOT_FOUND");
+        }
+    }
+
+    @Test
+    void only_operators_control_events() {
+        var event = merchant.created(plan());
+        var guest = newGuest();
+
+        guest.post("/api/events", plan().json()).expect(403);
+        visitor.post("/api/events", plan().json()).expect(401);
+        for (var what : List.of("open", "close", "pause", "resume")) {
+            guest.post("/api/events/" + event + "/" + what).expect(403);
+        }
+        guest.get("/api/events/" + event + "/audit").expect(403);
+        assertThat(visitor.get("/api/events/" + event + "/statistics").number("requests")).isZero();
+    }
+
+    @Test
+    void operators_see_who_holds_what_and_what_all_others_were_told(
+            @Autowired EntryHistory history) {
+        var event = merchant.opened(plan().quantity(1));
+        var holder = newGuest();
+        var late = newGuest();
+        var path = "/api/events/" + event;
+        var admitted = enter(event, holder);
+        enter(event, late);
+        enter(event, late);
+        enter(event, newGuest());
+        await().until(() -> admin.get(path + "/entries").at("/content").size() == 3);
+
+        var refused = admin.get(path + "/entries?outcome=SOLD_OUT&size=1");
+        var first = refused.text("/content/0/id");
+        var next = admin.get(path + "/entries?outcome=SOLD_OUT&after=" + first);
+        var holders = admin.get(path + "/holders");
+
+        assertThat(refused.number("/page/totalElements")).isEqualTo(2);
+        assertThat(next.at("/content").size()).isEqualTo(1);
+        assertThat(next.text("/content/0/customerId")).isEqualTo(late.id().toString());
+        assertThat(holders.at("/content").size()).isEqualTo(1);
+        assertThat(holders.text("/content/0/orderId")).isEqualTo(admitted.text("orderId"));
+        assertThat(holders.number("/content/0/number")).isEqualTo(1);
+        var behind = admin.get(path + "/holders?after=" + admitted.text("orderId"));
+        assertThat(behind.at("/content").size()).isZero();
+        assertThat(admin.get(path + "/entries?outcome=LOST").code()).isEqualTo("INVALID_REQUEST");
+        assertThat(admin.get("/api/events/" + UUID.randomUUID() + "/holders").code())
+                .isEqualTo("EVENT_NOT_FOUND");
+        late.get(path + "/entries").expect(403);
+        jdbc.sql(
+                        """
+                        update sale
+                        set opens_at = opens_at - interval '40 days',
+                            starts_at = starts_at - interval '40 days',
+                            ends_at = starts_at - interval '39 days'
+                        where id = :id
+                        """)
+                .param("id", event.value())
+                .update();
+        history.deleteOld();
+        assertThat(admin.get(path + "/entries").number("/page/totalElements")).isZero();
+    }
+
+    // Several instances.
+
+    @Test
+    void two_instances_admit_from_one_pool(@Autowired Environment settings) {
+        try (var another = new AnotherInstance(settings, Map.of())) {
+            var event =
+                    merchant.created(plan().quantity(100).startsAt(Instant.now().plusSeconds(600)));
+            assertThat(visitor.at(another.port()).get("/api/events/" + event).text("status"))
+                    .isEqualTo("SCHEDULED");
+
+            merchant.command(event, "open").expect(200);
+            var ports = List.of(admin.port(), another.port());
+            var crowd =
+                    IntStream.range(0, 200)
+                            .mapToObj(i -> Client.customer(ports.get(i % 2)))
+                            .toList();
+            var answers = atOnce(200, i -> enter(event, crowd.get(i)));
+
+            assertThat(
+                            answers.stream()
+                                    .filter(answer -> answer.status() == 201)
+                                    .map(answer -> answer.number("number")))
+                    .containsExactlyInAnyOrderElementsOf(
+                            LongStream.rangeClosed(1, 100).boxed().toList());
+            assertThat(answers.stream().filter(answer -> answer.status() != 201))
+                    .extracting(Answer::code)
+                    .containsOnly("SOLD_OUT");
+        }
+    }
+
+    @Test
+    @Tag("timing")
+    void without_redis_entries_get_503_at_once(@Autowired Environment settings) {
+        var event = merchant.opened(plan().quantity(5));
+        try (var without = new AnotherInstance(settings, Map.of("spring.data.redis.port", "1"))) {
+            var before = Instant.now();
+
+            var answer = enter(event, newGuest().at(without.port()));
+
+            answer.assertProblem(503, "SERVICE_UNAVAILABLE");
+            assertThat(answer.header("Retry-After")).isNotEmpty();
+            assertThat(Duration.between(before, Instant.now())).isLessThan(Duration.ofSeconds(2));
+            assertThat(visitor.at(without.port()).get("/api/events/" + event).number("remaining"))
+                    .isEqualTo(5);
+        }
+    }
+
+    // Helpers.
+
+    /// Reads the topic from now on, until the end of the test.
+    private <M extends Message> TestTopic<M> open(Topic<M> topic) {
+        var opened = TestTopic.open(topic);
+        topics.add(opened);
+        return opened;
+    }
+
+    /// Each guest enters so many times, in any order.
+    private List<Answer> rush(List<Client> crowd, EventId event, int each) {
+        // Concurrent requests that a machine with few cores can handle.
+        var places = new Semaphore(400);
+        List<Client> arrivals = new ArrayList<>();
+        for (int i = 0; i < each; i++) {
+            arrivals.addAll(crowd);
+        }
+        Collections.shuffle(arrivals);
+        return atOnce(
+                arrivals.size(),
+                i -> {
+                    places.acquireUninterruptibly();
+                    try {
+                        return enterUntilAnswered(event, arrivals.get(i));
+                    } finally {
+                        places.release();
+                    }
+                });
+    }
+
+    private Client newGuest() {
+        return shop.newCustomer();
+    }
+
+    private static Answer enter(EventId event, Client guest) {
+        return enter(event, guest, 1);
+    }
+
+    private static Answer enter(EventId event, Client guest, int quantity) {
+        return guest.post("/api/events/" + event + "/entries", "{\"quantity\":" + quantity + "}");
+    }
+
+    /// Repeats the request after a 503: on a busy machine an admission may take a while to be
+    /// written, and until then the same customer's next request has no answer.
+    private Answer enterUntilAnswered(EventId event, Client guest) {
+        return await().pollInSameThread()
+                .until(() -> enter(event, guest), answer -> answer.status() != 503);
+    }
+
+    /// An open page that the server knows: a subscription is registered before its customer's
+    /// orders are read.
+    private GatewayFeed page(Client guest) {
+        var reads = liveReads.count();
+        var page = GatewayFeed.at(guest.port(), guest.token());
+        await().until(() -> liveReads.count() > reads);
+        return page;
+    }
+
+    private Answer leave(EventId event, Client guest) {
+        return guest.delete("/api/events/" + event + "/entries/me");
+    }
+
+    private Answer me(EventId event, Client guest) {
+        return guest.get("/api/events/" + event + "/entries/me");
+    }
+
+    private void awaitAdmission(EventId event, Client guest) {
+        await().untilAsserted(
+                        () -> assertThat(me(event, guest).text("outcome")).isEqualTo("ADMITTED"));
+    }
+
+    private Answer wish(EventId event, Client guest, int quantity) {
+        var path = "/api/events/" + event + "/wishes/me";
+        return guest.put(path, "{\"quantity\":" + quantity + "}");
+    }
+
+    private Answer withdraw(EventId event, Client guest) {
+        return guest.delete("/api/events/" + event + "/wishes/me");
+    }
+
+    private Answer wishes(EventId event) {
+        return admin.get("/api/events/" + event + "/wishes");
+    }
+
+    private Answer grant(EventId event, String wish, int quantity) {
+        var path = "/api/events/" + event + "/wishes/" + wish + "/grant";
+        return admin.post(path, "{\"quantity\":" + quantity + "}");
+    }
+
+    private OrderPlaced wished(Client guest) {
+        return saga.await(
+                OrderPlaced.class,
+                it ->
+                        it.customerId().equals(guest.id())
+                                && it.lines().getFirst().unitPrice() != null);
+    }
+
+    /// The order that grants the customer's wish, after one that was refused.
+    private OrderPlaced granted(Client guest, @Nullable OrderId refused) {
+        return saga.await(
+                OrderPlaced.class,
+                it ->
+                        it.customerId().equals(guest.id())
+                                && it.eventId() == null
+                                && !it.orderId().equals(refused));
+    }
+
+    private long statistic(EventId event, String name) {
+        return visitor.get("/api/events/" + event + "/statistics").number(name);
+    }
+
+    private void assertUnits(
+            EventId event, long quantity, long free, long held, long sold, long withdrawn) {
+        var audit =
+                await().until(
+                                () -> admin.get("/api/events/" + event + "/audit"),
+                                it ->
+                                        it.at("/redis/free").equals(it.at("/database/free"))
+                                                && it.at("/redis/withdrawn")
+                                                        .equals(it.at("/database/withdrawn")));
+        assertThat(audit.number("drift")).isZero();
+        assertThat(audit.number("quantity")).isEqualTo(quantity);
+        assertThat(audit.number("free")).isEqualTo(free);
+        assertThat(audit.number("held")).isEqualTo(held);
+        assertThat(audit.number("sold")).isEqualTo(sold);
+        assertThat(audit.number("withdrawn")).isEqualTo(withdrawn);
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    private void accept(OrderId order) {
+        accept(order, WINDOW);
+    }
+
+    private void accept(OrderId order, Duration window) {
+        saga.accept(order, new PricedLine(wine, "Almaviva", PRICE, 1), window);
+    }
+
+    private OrderId toPay(OrderId order, Client guest) {
+        accept(order);
+        guest.awaitStatus(order, "NOTPAYED");
+        return order;
+    }
+
+    /// The messages without duplicates: the event may have been published more than once.
+    private List<OrderPlaced> placedOf(EventId event) {
+        return saga.received(OrderPlaced.class, it -> event.equals(it.eventId())).stream()
+                .distinct()
+                .toList();
+    }
+
+    private List<OrderPlaced> awaitPlaced(int count, EventId event) {
+        return await().until(() -> placedOf(event), placed -> placed.size() >= count);
+    }
+
+    private boolean hasPool(EventId event) {
+        return jdbc.sql("select exists (select from pool where pool_id = :id)")
+                .param("id", event.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// By the clock of Redis.
+    private Instant firstArrival(EventId event) {
+        return jdbc.sql("select min(arrived_at) from place where pool_id = :id")
+                .param("id", event.value())
+                .query(OffsetDateTime.class)
+                .single()
+                .toInstant();
+    }
+
+    private static JsonNode withoutNow(Answer event) {
+        return ((ObjectNode) event.body()).without("now");
+    }
+}

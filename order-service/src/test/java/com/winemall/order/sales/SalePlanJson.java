@@ -1,0 +1,107 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.ProductId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The body of a request for a sale event. By default it has ten units and is open for an hour from
+/// now on.
+final class SalePlanJson {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final ObjectNode body = JSON.createObjectNode();
+
+    private SalePlanJson() {
+        body.put("name", "Noon");
+        body.put("quantity", 10);
+        body.put("price", 9_000);
+        startsAt(Instant.now().plusSeconds(300));
+        endsAt(Instant.now().plusSeconds(3_900));
+    }
+
+    static SalePlanJson plan() {
+        return new SalePlanJson();
+    }
+
+    SalePlanJson product(ProductId product) {
+        body.put("productId", product.toString());
+        return this;
+    }
+
+    /// Uses this product unless another one is set.
+    SalePlanJson or(ProductId product) {
+        return body.has("productId") ? this : product(product);
+    }
+
+    SalePlanJson quantity(int quantity) {
+        body.put("quantity", quantity);
+        return this;
+    }
+
+    SalePlanJson price(@Nullable Long price) {
+        body.put("price", price);
+        return this;
+    }
+
+    SalePlanJson startsAt(Instant startsAt) {
+        body.put("startsAt", startsAt.toString());
+        return this;
+    }
+
+    SalePlanJson endsAt(Instant endsAt) {
+        body.put("endsAt", endsAt.toString());
+        return this;
+    }
+
+    /// From now on.
+    SalePlanJson openFor(Duration time) {
+        var now = Instant.now();
+        return startsAt(now).endsAt(now.plus(time));
+    }
+
+    SalePlanJson perCustomer(int units) {
+        body.put("perCustomer", units);
+        return this;
+    }
+
+    /// At first for VIP customers only, who can have so many units.
+    SalePlanJson vipFirst(int units, Instant forAll) {
+        var tiers = body.putArray("tiers");
+        tiers.addObject()
+                .put("grade", "VIP")
+                .put("opensAt", body.path("startsAt").asString())
+                .put("quantity", units);
+        tiers.addObject().put("opensAt", forAll.toString());
+        return this;
+    }
+
+    SalePlanJson safeguard(String name, Object value) {
+        body.withObjectProperty("safeguards").putPOJO(name, value);
+        return this;
+    }
+
+    SalePlanJson waitingLine() {
+        body.put("waitingLine", true);
+        return this;
+    }
+
+    SalePlanJson arrivalsPerSecond(int rate) {
+        body.put("arrivalsPerSecond", rate);
+        return this;
+    }
+
+    /// At the list price.
+    SalePlanJson allocation() {
+        body.put("kind", "ALLOCATION");
+        return price(null);
+    }
+
+    String json() {
+        return or(new ProductId(UUID.randomUUID())).body.toString();
+    }
+}

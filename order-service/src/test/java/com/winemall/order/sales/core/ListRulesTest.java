@@ -1,0 +1,240 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import java.util.Map;
+import java.util.Optional;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.contracts.order.QueueEvent;
+import org.junit.jupiter.api.Test;
+import java.util.UUID;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static com.winemall.order.sales.core.SaleKind.ALLOCATION;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.END;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
+import static com.winemall.order.sales.core.StoredSale.ID;
+import static com.winemall.order.sales.core.StoredSale.WINE;
+import static com.winemall.order.sales.core.StoredSale.KIM;
+import static com.winemall.order.sales.core.StoredSale.LEE;
+import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.plan;
+import static com.winemall.order.sales.core.StoredSale.planned;
+import static com.winemall.order.sales.core.StoredSale.open;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.contracts.order.QueueEvent.AllocationOffered;
+import com.winemall.contracts.order.QueueEvent.AllocationEnding;
+import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
+import com.winemall.contracts.order.QueueEvent.WishNotGranted;
+
+/// What only allocations do.
+class ListRulesTest {
+
+    private static final Leftover FOR_A_RELEASE = new Leftover(Leftover.Destination.RELEASE, new EventId(new UUID(1, 2)));
+    private static final Leftover FOR_STAFF = new Leftover(Leftover.Destination.STAFF, null);
+
+    private final StoredSale stored = open(ALLOCATION);
+
+    @Test
+    void an_allocation_gets_its_units_at_once_and_sends_its_offers_at_its_start() {
+        var early = planned(ALLOCATION).earmarked(5).allotted();
+        early.list(Map.of(KIM, 2));
+
+        assertThat(early.notices).isEmpty();
+        assertThat(early.<Placing>changeShare(KIM, it -> it.take(1, null))).isEqualTo(new Placing.Refused(new Refusal.NotOpen(NOON)));
+        assertThat(early.whenDue().notices).containsExactly(new AllocationOffered(ID, KIM, 1, "Noon", 2, PRICE, END, NOON));
+        assertThat(early.ended().returned(5).log).extracting(LogEntry::action, LogEntry::quantity).containsExactly(tuple(Action.ALLOTTED, 5), tuple(Action.LISTED, 2), tuple(Action.OPENED, 2), tuple(Action.ENDED, 5), tuple(Action.RETURNED, 5));
+    }
+
+    @Test
+    void an_allocation_that_is_opened_early_starts_then() {
+        var early = planned(ALLOCATION).earmarked(5).allotted().then(LockedSale::open);
+
+        assertThat(early.sale.plan().startsAt()).isEqualTo(early.now);
+        assertThat(early.sale.opensAt()).isEqualTo(early.now);
+        assertThat(early.sale.offersShares(early.now)).isTrue();
+    }
+
+    @Test
+    void customers_who_have_not_decided_are_reminded_and_again_before_a_later_end() {
+        stored.list(Map.of(KIM, 2, LEE, 2));
+        stored.changeShare(LEE, LockedShare::decline);
+        stored.notices.clear();
+
+        assertThat(stored.whenDue().now).isEqualTo(NOON.plusSeconds(1_800));
+        assertThat(stored.sale.dueAt()).isEqualTo(END);
+        stored.then(it -> it.replan(plan(5).between(NOON, END.plusSeconds(600)))).whenDue();
+
+        assertThat(stored.notices).hasOnlyElementsOfType(AllocationEnding.class).extracting(QueueEvent::customerId, QueueEvent::ticket).containsExactly(tuple(KIM, 3L), tuple(KIM, 4L));
+    }
+
+    @Test
+    void a_list_promises_no_more_than_there_is_and_no_less_than_was_taken() {
+        stored.list(Map.of(KIM, 3));
+        take(KIM, 2);
+        stored.change(it -> it.list().give(LEE, 1, STAFF));
+
+        assertThat(stored.list(Map.of(KIM, 5))).contains(new Refusal.TooFewUnits(5, 4));
+        assertThat(stored.list(Map.of(KIM, 1))).contains(new Refusal.LessThanTaken(0, 2));
+        assertThat(stored.list(Map.of(KIM, 4))).isEmpty();
+        assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF))).isEqualTo(new Placing.Refused(new Refusal.TooFewUnits(1, 0)));
+        assertThat(stored.at(END).list(Map.of(KIM, 2))).containsInstanceOf(Refusal.WrongStatus.class);
+    }
+
+    @Test
+    void a_planned_allocation_does_not_shrink_below_its_list() {
+        var early = planned(ALLOCATION);
+        early.list(Map.of(KIM, 4));
+
+        assertThat(early.<Optional<Refusal>>change(it -> it.replan(plan(3)))).contains(new Refusal.TooFewUnits(4, 3));
+        assertThat(early.<Optional<Refusal>>change(it -> it.replan(plan(4)))).isEmpty();
+    }
+
+    @Test
+    void a_share_is_taken_in_parts_and_again_when_its_order_has_ended() {
+        stored.list(Map.of(KIM, 3));
+        assertThat(take(KIM, 4)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(3)));
+        take(KIM, 2);
+        var first = stored.orders.getLast();
+
+        assertThat(first.origin()).isEqualTo(OrderOrigin.SHARE);
+        assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.TakenBefore(first.id())));
+        stored.states.put(first.id(), Draw.State.ENDING);
+        assertThat(take(KIM, 2)).isEqualTo(new Placing.Refused(new Refusal.NotBackYet()));
+        stored.states.put(first.id(), Draw.State.ENDED);
+        assertThat(take(KIM, 3)).isInstanceOf(Placing.Placed.class);
+        stored.states.put(stored.orders.getLast().id(), Draw.State.PAID);
+        assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.TakenBefore(stored.orders.getLast().id())));
+    }
+
+    @Test
+    void a_repeated_request_gets_the_same_order() {
+        stored.list(Map.of(KIM, 3));
+        var first = stored.changeShare(KIM, it -> it.take(2, "key"));
+
+        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(2, "key"))).isEqualTo(first);
+        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(1, "key"))).isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
+        assertThat(stored.orders).hasSize(1);
+    }
+
+    @Test
+    void a_removed_customer_keeps_the_order_and_nothing_else() {
+        stored.list(Map.of(KIM, 3));
+        take(KIM, 2);
+        wish(KIM, 6);
+
+        stored.list(Map.of());
+        stored.list(Map.of());
+
+        assertThat(stored.notices).hasExactlyElementsOfTypes(AllocationOffered.class);
+        assertThat(stored.log).filteredOn(it -> it.action() == Action.UNLISTED).hasSize(1);
+        assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.NoShare()));
+        assertThat(wish(KIM, 1)).contains(new Refusal.NoShare());
+        assertThat(stored.ended().orders).hasSize(1);
+    }
+
+    @Test
+    void a_removed_customer_can_be_listed_again() {
+        stored.list(Map.of(KIM, 2));
+        take(KIM, 2);
+        stored.list(Map.of());
+
+        stored.list(Map.of(KIM, 2));
+
+        assertThat(stored.notices).hasSize(2).last().isInstanceOf(AllocationOffered.class);
+        assertThat(wish(KIM, 1)).isEmpty();
+    }
+
+    @Test
+    void a_deleted_allocation_withdraws_its_offers_and_transfers_nothing() {
+        stored.then(it -> it.choose(FOR_A_RELEASE)).list(Map.of(KIM, 2));
+
+        stored.change(it -> it.delete(STAFF));
+
+        assertThat(stored.notices).hasExactlyElementsOfTypes(AllocationOffered.class, AllocationWithdrawn.class);
+        assertThat(stored.shares).isEmpty();
+        assertThat(stored.last(ReturnAllotment.class).heir()).isNull();
+    }
+
+    @Test
+    void the_rest_for_a_release_that_has_ended_waits_for_staff() {
+        stored.transferTarget = SaleStatus.CLOSING;
+
+        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status()).isEqualTo(SaleStatus.KEPT);
+        assertThat(stored.then(it -> it.choose(Leftover.FOR_SALE)).sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @Test
+    void the_rest_waits_for_a_release_that_is_getting_its_own_units() {
+        stored.transferTarget = SaleStatus.ALLOTTING;
+        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status()).isEqualTo(SaleStatus.SETTLED);
+
+        stored.transferTarget = SaleStatus.OPEN;
+
+        assertThat(stored.whenDue().last(ReturnAllotment.class).heir()).isEqualTo(FOR_A_RELEASE.releaseId());
+    }
+
+    @Test
+    void an_allocation_closes_when_staff_have_given_its_whole_rest_away() {
+        stored.then(it -> it.choose(FOR_STAFF)).ended().change(it -> it.list().give(KIM, 5, STAFF));
+
+        assertThat(stored.orders).extracting(Order::origin).containsExactly(OrderOrigin.STAFF);
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.SETTLED);
+        stored.states.put(stored.orders.getLast().id(), Draw.State.PAID);
+        assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @Test
+    void units_that_were_asked_for_before_the_end_go_to_the_wishes() {
+        stored.list(Map.of(KIM, 1));
+        wish(KIM, 9);
+        stored.then(it -> it.replan(plan(8))).ended();
+
+        assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.Ended(NOON)));
+        assertThat(stored.orders).isEmpty();
+
+        assertThat(stored.allotted().orders).extracting(Order::units, Order::origin).containsExactly(tuple(8, OrderOrigin.WISH));
+        assertThat(wish(KIM, 0)).contains(new Refusal.WishGranted());
+    }
+
+    @Test
+    void a_customer_whose_wish_got_nothing_is_told() {
+        stored.list(Map.of(KIM, 5, LEE, 0));
+        take(KIM, 5);
+        stored.states.put(stored.orders.getLast().id(), Draw.State.PAID);
+        wish(LEE, 1);
+
+        assertThat(stored.ended().notices.getLast()).isEqualTo(new WishNotGranted(ID, LEE, 3, "Noon", NOON));
+    }
+
+    @Test
+    void a_cancelled_allocation_grants_and_gives_nothing_and_its_rest_goes_on_sale() {
+        stored.then(it -> it.choose(FOR_STAFF)).list(Map.of(KIM, 1));
+        wish(KIM, 2);
+
+        stored.then(it -> it.cancel("Corked."));
+
+        assertThat(take(KIM, 1)).isInstanceOf(Placing.Refused.class);
+        assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF))).isInstanceOf(Placing.Refused.class);
+        assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
+        assertThat(stored.orders).isEmpty();
+        assertThat(stored.notices).doesNotHaveAnyElementsOfTypes(WishNotGranted.class);
+    }
+
+    private Placing take(CustomerId customer, int quantity) {
+        return stored.changeShare(customer, it -> it.take(quantity, null));
+    }
+
+    private Optional<Refusal> wish(CustomerId customer, int quantity) {
+        return stored.changeShare(customer, it -> it.wish(quantity));
+    }
+}

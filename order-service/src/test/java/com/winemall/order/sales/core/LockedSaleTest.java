@@ -1,0 +1,215 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CommandId;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Optional;
+import com.winemall.contracts.OrderId;
+import org.junit.jupiter.params.ParameterizedTest;
+import com.winemall.contracts.order.QueueEvent;
+import java.util.UUID;
+import static org.assertj.core.api.Assertions.assertThat;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.END;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
+import static com.winemall.order.sales.core.StoredSale.ID;
+import static com.winemall.order.sales.core.StoredSale.WINE;
+import static com.winemall.order.sales.core.StoredSale.KIM;
+import static com.winemall.order.sales.core.StoredSale.LEE;
+import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.plan;
+import static com.winemall.order.sales.core.StoredSale.planned;
+import static com.winemall.order.sales.core.StoredSale.open;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// What releases and allocations have in common.
+class LockedSaleTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void a_new_sale_repeats_its_earmark_until_it_is_answered(SaleKind kind) {
+        var stored = planned(kind);
+
+        assertThat(stored.commands).containsExactly(new EarmarkStock(new CommandId(ID + "/earmark/1"), ID, 1, WINE, 5));
+        assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(5));
+        assertThat(stored.sale.awaitsUnits()).isTrue();
+        assertThat(stored.whenDue().commands).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_sale_that_misses_units_asks_again_later_and_believes_the_highest_answer(SaleKind kind) {
+        var stored = planned(kind).earmarked(4).earmarked(2);
+
+        assertThat(stored.sale.missing()).isEqualTo(1);
+        assertThat(stored.sale.awaitsUnits()).isFalse();
+        assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(30));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_answer_about_an_earlier_plan_is_ignored(SaleKind kind) {
+        var stored = planned(kind).earmarked(4);
+        var late = new StockEarmarked(stored.last(EarmarkStock.class).commandId(), ID, 5);
+
+        stored.change(it -> it.replan(plan(9).between(NOON.plusSeconds(60), END)));
+
+        assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
+        assertThat(stored.last(EarmarkStock.class)).isEqualTo(new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9));
+        assertThat(stored.sale.available()).isNull();
+        assertThat(stored.sale.opensAt()).isEqualTo(NOON.plusSeconds(60));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_repeated_request_has_the_same_id_and_a_retry_has_a_new_one(SaleKind kind) {
+        var stored = planned(kind).at(NOON).tick();
+        var first = stored.last(AllotStock.class);
+
+        assertThat(stored.whenDue().commands).endsWith(first, first);
+        assertThat(stored.rejected(4).sale.missing()).isEqualTo(1);
+        assertThat(stored.commands.getLast()).isInstanceOf(EarmarkStock.class);
+        assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(30));
+        assertThat(stored.whenDue().last(AllotStock.class).commandId()).isNotEqualTo(first.commandId());
+        assertThat(stored.<Boolean>change(it -> it.apply(new AllotmentRejected(first.commandId(), ID, 5, 4)))).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void missing_units_that_arrive_after_the_start_are_allotted_at_once(SaleKind kind) {
+        var stored = planned(kind).at(NOON).tick().rejected(4);
+
+        assertThat(stored.earmarked(5).sale.status()).isEqualTo(SaleStatus.ALLOTTING);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_sale_that_never_gets_its_units_returns_its_earmark_at_its_end(SaleKind kind) {
+        var stored = planned(kind).at(END.minusSeconds(10)).tick().rejected(4);
+
+        assertThat(stored.sale.dueAt()).isEqualTo(END);
+        assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_sale_that_is_closed_during_its_request_returns_the_units(SaleKind kind) {
+        var stored = planned(kind).at(NOON).tick();
+        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE);
+
+        stored.then(LockedSale::close);
+
+        assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
+        assertThat(stored.whenDue().commands).endsWith(stored.last(ReturnAllotment.class), stored.last(ReturnAllotment.class));
+        assertThat(stored.returned(5).sale.status()).isEqualTo(SaleStatus.CLOSED);
+        assertThat(stored.sale.dueAt()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_open_sale_grows_when_product_service_has_the_units(SaleKind kind) {
+        var stored = open(kind);
+
+        assertThat(stored.<Optional<Refusal>>change(it -> it.replan(plan(8)))).isEmpty();
+        assertThat(stored.sale.plan().quantity()).isEqualTo(5);
+        assertThat(stored.sale.awaitsUnits()).isTrue();
+        var asked = stored.last(AllotStock.class);
+        assertThat(stored.whenDue().commands).endsWith(asked, asked);
+        assertThat(stored.allotted().sale.plan().quantity()).isEqualTo(8);
+        assertThat(stored.sale.awaitsUnits()).isFalse();
+        assertThat(stored.<Boolean>change(it -> it.apply(new StockAllotted(asked.commandId(), ID, 8, PRICE)))).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_sale_that_cannot_grow_goes_on_with_its_units(SaleKind kind) {
+        var stored = open(kind).then(it -> it.replan(plan(8))).rejected(6);
+
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.OPEN);
+        assertThat(stored.sale.plan().quantity()).isEqualTo(5);
+        assertThat(stored.sale.available()).isEqualTo(6);
+        assertThat(stored.sale.awaitsUnits()).isFalse();
+        assertThat(stored.sale.missing()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_refused_change_has_no_effect(SaleKind kind) {
+        assertRefused(open(kind), it -> it.replan(plan(4)));
+        assertRefused(open(kind), it -> it.replan(plan(5).pricedAt(1)));
+        assertRefused(open(kind), it -> it.replan(plan(5).between(NOON.minusSeconds(1), END)));
+        assertRefused(open(kind).at(END), it -> it.replan(plan(5)));
+        assertRefused(open(kind).at(END), LockedSale::open);
+        assertRefused(planned(kind).at(NOON).tick(), it -> it.replan(plan(6)));
+        assertRefused(open(kind).ended(), it -> it.choose(Leftover.FOR_SALE));
+    }
+
+    private static void assertRefused(StoredSale stored, Function<LockedSale, Optional<Refusal>> rule) {
+        var before = stored.sale;
+        var commands = List.copyOf(stored.commands);
+
+        assertThat(stored.change(rule)).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(stored.sale).isEqualTo(before);
+        assertThat(stored.commands).isEqualTo(commands);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void closing_a_closed_sale_asks_product_service_again(SaleKind kind) {
+        var stored = open(kind).ended().returned(5);
+        stored.commands.clear();
+
+        stored.then(LockedSale::close);
+
+        assertThat(stored.commands).hasExactlyElementsOfTypes(ReturnAllotment.class);
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.CLOSED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_cancellation_ends_all_orders_in_steps_and_tells_each_customer_once(SaleKind kind) {
+        var stored = open(kind);
+        stored.participants.addAll(List.of(KIM, LEE));
+        IntStream.range(0, 150).forEach(i -> stored.cancellable.add(new OrderId(new UUID(4, i))));
+        stored.openOrders = 1;
+
+        stored.then(it -> it.cancel("Corked.")).then(LockedSale::admissionsStored);
+        stored.tick().tick().tick().tick();
+
+        assertThat(stored.cancellable).isEmpty();
+        assertThat(stored.notices).extracting(QueueEvent::customerId).containsExactly(KIM, LEE);
+        assertThat(stored.sale.status()).as("while an order is being paid").isEqualTo(SaleStatus.SETTLED);
+
+        stored.openOrders = 0;
+        stored.then(it -> it.cancel("Once more.")).tick().whenDue();
+
+        assertThat(stored.sale.cancellation()).isEqualTo(new SaleCancellation("Corked.", NOON, LEE.value(), 2, null));
+        assertThat(stored.notices).hasSize(2);
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void only_a_sale_without_customers_is_deleted_and_not_while_it_is_to_get_a_rest(SaleKind kind) {
+        var stored = planned(kind);
+
+        stored.participants.add(KIM);
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.HasCustomers());
+        stored.participants.clear();
+        stored.isTransferTarget = true;
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.IsTransferTarget());
+        stored.isTransferTarget = false;
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).isEmpty();
+
+        assertThat(stored.sale.deletedAt()).isEqualTo(stored.now);
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+}

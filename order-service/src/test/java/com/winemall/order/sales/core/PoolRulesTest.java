@@ -1,0 +1,167 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import com.winemall.order.orders.core.Order;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderOrigin;
+import org.junit.jupiter.api.Test;
+import java.util.UUID;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static com.winemall.order.sales.core.SaleKind.RELEASE;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.END;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
+import static com.winemall.order.sales.core.StoredSale.ID;
+import static com.winemall.order.sales.core.StoredSale.WINE;
+import static com.winemall.order.sales.core.StoredSale.KIM;
+import static com.winemall.order.sales.core.StoredSale.LEE;
+import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.plan;
+import static com.winemall.order.sales.core.StoredSale.planned;
+import static com.winemall.order.sales.core.StoredSale.open;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+
+/// What only releases do.
+class PoolRulesTest {
+
+    @Test
+    void a_release_requests_its_units_shortly_before_it_opens() {
+        var stored = planned(RELEASE).earmarked(5);
+
+        assertThat(stored.sale.dueAt()).isEqualTo(NOON.minusSeconds(5));
+        assertThat(stored.whenDue().allotted().sale.dueAt()).isEqualTo(END);
+        assertThat(stored.pool).containsExactly("prepared", "opens at " + NOON);
+    }
+
+    @Test
+    void a_wider_lottery_needs_the_units_earlier_and_is_not_cut_short() {
+        var safeguards = new Safeguards(Duration.ofSeconds(61), null, null, null);
+        var wide = new SalePlan("Noon", WINE, 5, PRICE, NOON, END, 1, false, null, List.of(), null, safeguards);
+        var stored = planned(RELEASE).then(it -> it.replan(wide)).earmarked(5);
+
+        assertThat(stored.sale.dueAt()).isEqualTo(NOON.minusSeconds(65));
+        assertThat(stored.whenDue().allotted().change(LockedSale::open)).isPresent();
+    }
+
+    @Test
+    void an_early_opening_without_enough_stock_returns_to_the_plan() {
+        var stored = planned(RELEASE).then(LockedSale::open);
+
+        assertThat(stored.sale.opensAt()).isEqualTo(stored.now);
+        assertThat(stored.rejected(4).sale.opensAt()).isEqualTo(NOON);
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.SCHEDULED);
+    }
+
+    @Test
+    void a_paused_release_is_not_opened_and_an_open_one_is_not_deleted() {
+        var stored = open(RELEASE);
+
+        assertThat(stored.change(LockedSale::open)).isEmpty();
+        stored.isPoolPaused = true;
+        assertThat(stored.change(LockedSale::open)).isPresent();
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.StillOpen());
+        assertThat(stored.then(LockedSale::close).<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.StillOpen());
+    }
+
+    @Test
+    void a_new_end_waits_for_the_units_that_were_asked_for_with_it() {
+        var later = END.plusSeconds(60);
+        var wanted = plan(8).between(NOON, later);
+        var stored = open(RELEASE).then(it -> it.replan(wanted));
+
+        assertThat(stored.sale.plan()).isEqualTo(plan(5));
+        assertThat(stored.allotted().then(it -> it.replan(wanted)).sale.plan()).isEqualTo(wanted);
+        assertThat(stored.pool).endsWith("grown by 3", "closes at " + later);
+        assertThat(stored.sale.dueAt()).isEqualTo(later);
+    }
+
+    @Test
+    void the_end_stays_if_the_pool_has_closed_first() {
+        var stored = open(RELEASE);
+        stored.isPoolClosed = true;
+
+        assertThat(stored.<Optional<Refusal>>change(it -> it.replan(plan(5).between(NOON, END.plusSeconds(60))))).isPresent();
+        assertThat(stored.sale.plan().endsAt()).isEqualTo(END);
+    }
+
+    @Test
+    void a_closed_release_waits_for_its_admissions_and_then_for_undecided_orders() {
+        var stored = open(RELEASE).then(it -> it.replan(plan(8))).then(LockedSale::close);
+        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 8, PRICE);
+        stored.hasUndecidedOrders = true;
+
+        assertThat(stored.pool).endsWith("closed");
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.CLOSING);
+        assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
+        assertThat(stored.then(LockedSale::admissionsStored).whenDue().sale.status()).isEqualTo(SaleStatus.SETTLED);
+        stored.hasUndecidedOrders = false;
+        assertThat(stored.whenDue().then(LockedSale::admissionsStored).sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @Test
+    void a_cancellation_tells_no_customer_while_admissions_are_being_stored() {
+        var stored = open(RELEASE);
+        stored.participants.add(KIM);
+        stored.cancellable.add(new OrderId(new UUID(4, 1)));
+
+        stored.then(it -> it.cancel("Corked.")).tick().tick();
+
+        assertThat(stored.cancellable).isEmpty();
+        assertThat(stored.notices).isEmpty();
+        assertThat(stored.sale.cancellation()).isEqualTo(new SaleCancellation("Corked.", NOON, null, 0, NOON.plusSeconds(1)));
+    }
+
+    @Test
+    void the_oldest_wishes_get_one_unit_each_in_turn_within_their_limits() {
+        var stored = open(RELEASE);
+        stored.openWishes.addAll(List.of(wish(KIM, 9), wish(LEE, 1)));
+        stored.unitsLeft = new SaleRecords.UnitsLeft(5, false);
+        stored.unitsAllowed = 3;
+
+        stored.ended();
+
+        assertThat(stored.orders).extracting(Order::customerId, Order::units, Order::origin).containsExactly(tuple(KIM, 3, OrderOrigin.WISH), tuple(LEE, 1, OrderOrigin.WISH));
+        assertThat(stored.decidedWishes).extracting(Wish::granted).containsExactly(3, 1);
+        assertThat(stored.sale.status()).isEqualTo(SaleStatus.SETTLED);
+        assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @Test
+    void a_wish_of_a_customer_who_may_not_order_has_had_its_turn() {
+        var stored = open(RELEASE);
+        stored.openWishes.add(wish(KIM, 2));
+        stored.unitsLeft = new SaleRecords.UnitsLeft(5, false);
+        stored.unitsAllowed = 0;
+
+        stored.ended();
+
+        assertThat(stored.orders).isEmpty();
+        assertThat(stored.decidedWishes).containsExactly(wish(KIM, 2));
+    }
+
+    @Test
+    void open_wishes_wait_for_units_only_while_some_may_come_back() {
+        var stored = open(RELEASE);
+        stored.openWishes.add(wish(KIM, 2));
+        stored.unitsLeft = new SaleRecords.UnitsLeft(0, true);
+
+        assertThat(stored.ended().sale.status()).isEqualTo(SaleStatus.SETTLED);
+        stored.unitsLeft = new SaleRecords.UnitsLeft(0, false);
+        assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
+        assertThat(stored.decidedWishes).isEmpty();
+    }
+
+    private static Wish wish(CustomerId customer, int quantity) {
+        return new Wish(customer.value(), ID, customer, quantity, NOON, null, null);
+    }
+}

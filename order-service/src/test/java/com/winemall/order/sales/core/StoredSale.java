@@ -1,0 +1,285 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.product.AllotmentCommand;
+import com.winemall.contracts.reply.AllotmentReply;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import com.winemall.contracts.CustomerId;
+import java.time.Duration;
+import com.winemall.contracts.EventId;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import com.winemall.order.orders.core.Order;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderTimes;
+import java.util.function.Predicate;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.QueueEvent;
+import java.util.Set;
+import java.util.UUID;
+import java.util.TreeMap;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+
+/// A sale and its records in memory. Each call is one transaction, as with `SaleChanges`.
+final class StoredSale implements SaleRecords, ReleasePools {
+
+    static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    static final Instant END = NOON.plusSeconds(3_600);
+    static final long PRICE = 29_000;
+    static final EventId ID = new EventId(new UUID(1, 1));
+    static final ProductId WINE = new ProductId(new UUID(2, 1));
+    static final CustomerId KIM = new CustomerId(new UUID(3, 1));
+    static final CustomerId LEE = new CustomerId(new UUID(3, 2));
+    static final String STAFF = "merchant";
+
+    private static final Duration A_WHILE = Duration.ofSeconds(5);
+    private static final SaleTimes TIMES = new SaleTimes(A_WHILE, Duration.ofSeconds(30), A_WHILE, Duration.ofSeconds(8), Duration.ofSeconds(1));
+    private static final OrderTimes ORDER_TIMES = new OrderTimes(A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE);
+
+    Sale sale;
+    Instant now = NOON.minus(Duration.ofDays(1));
+
+    final List<AllotmentCommand> commands = new ArrayList<>();
+    final List<QueueEvent> notices = new ArrayList<>();
+    final List<Order> orders = new ArrayList<>();
+    final List<LogEntry> log = new ArrayList<>();
+    final List<String> pool = new ArrayList<>();
+    final Map<CustomerId, Share> shares = new LinkedHashMap<>();
+
+    /// An order is UNPAID unless it is listed here.
+    final Map<OrderId, Draw.State> states = new HashMap<>();
+
+    final List<Wish> openWishes = new ArrayList<>();
+    final List<Wish> decidedWishes = new ArrayList<>();
+    final List<CustomerId> participants = new ArrayList<>();
+    final Set<OrderId> cancellable = new LinkedHashSet<>();
+    SaleStatus transferTarget = SaleStatus.OPEN;
+    UnitsLeft unitsLeft = new UnitsLeft(0, false);
+    int unitsAllowed = Integer.MAX_VALUE;
+    int openOrders;
+    boolean isTransferTarget;
+    boolean hasUndecidedOrders;
+    boolean isPoolClosed;
+    boolean isPoolPaused;
+
+    private StoredSale(SaleKind kind, SalePlan plan, Leftover leftover) {
+        sale = Sale.planned(ID, kind, plan, leftover, now);
+        then(LockedSale::schedule);
+    }
+
+    /// A sale of five units from noon to one, which was planned a day before.
+    static StoredSale planned(SaleKind kind) {
+        return new StoredSale(kind, plan(5), Leftover.FOR_SALE);
+    }
+
+    static StoredSale open(SaleKind kind) {
+        var stored = planned(kind).at(NOON.minus(A_WHILE)).earmarked(5).allotted();
+        return stored.at(NOON).tick();
+    }
+
+    static SalePlan plan(int quantity, Tier... tiers) {
+        return new SalePlan("Noon", WINE, quantity, PRICE, NOON, END, 1, false, null, List.of(tiers), null, Safeguards.NONE);
+    }
+
+    StoredSale at(Instant time) {
+        now = time;
+        return this;
+    }
+
+    /// Lets the timer handle the sale at its next due time, unless that is in the past.
+    StoredSale whenDue() {
+        var due = Objects.requireNonNull(sale.dueAt());
+        return at(due.isAfter(now) ? due : now).tick();
+    }
+
+    StoredSale tick() {
+        return then(LockedSale::handleDue);
+    }
+
+    StoredSale earmarked(int units) {
+        return answer(new StockEarmarked(last(EarmarkStock.class).commandId(), ID, units));
+    }
+
+    StoredSale allotted() {
+        var asked = last(AllotStock.class);
+        return answer(new StockAllotted(asked.commandId(), ID, asked.quantity(), PRICE));
+    }
+
+    StoredSale rejected(int available) {
+        var asked = last(AllotStock.class);
+        return answer(new AllotmentRejected(asked.commandId(), ID, asked.quantity(), available));
+    }
+
+    StoredSale returned(int units) {
+        return answer(new AllotmentReturned(last(ReturnAllotment.class).commandId(), ID, units));
+    }
+
+    private StoredSale answer(AllotmentReply reply) {
+        if (!change(it -> it.apply(reply))) {
+            throw new AssertionError(sale + " has ignored " + reply);
+        }
+        return this;
+    }
+
+    <C extends AllotmentCommand> C last(Class<C> type) {
+        return commands.reversed().stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+    }
+
+    /// Closes the sale; the pool of a release reports at once that its admissions are stored.
+    StoredSale ended() {
+        then(LockedSale::close);
+        return sale.isRelease() ? then(LockedSale::admissionsStored).tick() : this;
+    }
+
+    Optional<Refusal> list(Map<CustomerId, Integer> rows) {
+        return change(it -> it.list().replace(new TreeMap<>(rows), STAFF));
+    }
+
+    StoredSale then(Consumer<LockedSale> rule) {
+        return change(locked -> {
+            rule.accept(locked);
+            return this;
+        });
+    }
+
+    <R> R change(Function<LockedSale, R> rule) {
+        var locked = new LockedSale(sale, this, context());
+        var result = rule.apply(locked);
+        sale = locked.current();
+        store(locked.effects());
+        return result;
+    }
+
+    <R> R changeShare(CustomerId customer, Function<LockedShare, R> rule) {
+        var locked = new LockedShare(sale, customer, holdingsOf(customer), context());
+        var result = rule.apply(locked);
+        store(locked.effects());
+        return result;
+    }
+
+    private SaleContext context() {
+        return new SaleContext(now, UUID::randomUUID, TIMES, ORDER_TIMES, this, wanted -> wanted.stream().collect(Collectors.toMap(Order::id, it -> Math.min(it.units(), unitsAllowed))));
+    }
+
+    private void store(SaleEffects effects) {
+        commands.addAll(effects.commands());
+        notices.addAll(effects.notices());
+        orders.addAll(effects.placedOrders());
+        log.addAll(effects.log());
+        shares.putAll(effects.shares());
+        shares.keySet().removeAll(effects.unlisted());
+        cancellable.removeAll(effects.cancelledOrders());
+        decidedWishes.addAll(effects.wishes());
+        effects.wishes().forEach(wish -> openWishes.removeIf(it -> it.id().equals(wish.id())));
+    }
+
+    @Override
+    public Holdings holdings() {
+        return holdings(_ -> true);
+    }
+
+    @Override
+    public Holdings holdingsOf(CustomerId customer) {
+        return holdings(customer::equals);
+    }
+
+    private Holdings holdings(Predicate<CustomerId> which) {
+        List<Draw> draws = new ArrayList<>();
+        for (var entry : log) {
+            if (entry.orderId() != null && entry.customerId() != null && which.test(entry.customerId())) {
+                draws.add(new Draw(entry.action(), entry.customerId(), entry.orderId(), entry.quantity(), entry.requestKey(), states.getOrDefault(entry.orderId(), Draw.State.UNPAID)));
+            }
+        }
+        return new Holdings(shares.values().stream().filter(it -> which.test(it.customerId())).toList(), draws);
+    }
+
+    @Override
+    public boolean hasCustomers() {
+        return !orders.isEmpty() || !participants.isEmpty();
+    }
+
+    @Override
+    public List<CustomerId> participants(@Nullable UUID after, int max) {
+        return participants.stream().filter(it -> after == null || it.value().compareTo(after) > 0).limit(max).toList();
+    }
+
+    @Override
+    public boolean isTransferTarget() {
+        return isTransferTarget;
+    }
+
+    @Override
+    public SaleStatus statusOf(EventId other) {
+        return transferTarget;
+    }
+
+    @Override
+    public boolean hasUndecidedOrders() {
+        return hasUndecidedOrders;
+    }
+
+    @Override
+    public Set<OrderId> cancellableOrders(int max) {
+        return cancellable.stream().limit(max).collect(Collectors.toSet());
+    }
+
+    @Override
+    public OrderCounts orderCounts() {
+        return new OrderCounts(openOrders, 0, List.of());
+    }
+
+    @Override
+    public UnitsLeft unitsLeft() {
+        return unitsLeft;
+    }
+
+    @Override
+    public List<Wish> lockNextWishes(int max) {
+        return openWishes.stream().limit(max).toList();
+    }
+
+    @Override
+    public void prepare(EventId release) {
+        pool.add("prepared");
+    }
+
+    @Override
+    public void open(Sale release) {
+        pool.add("opens at " + release.opensAt());
+    }
+
+    @Override
+    public void grow(EventId release, int moreUnits) {
+        pool.add("grown by " + moreUnits);
+    }
+
+    @Override
+    public boolean closeAt(EventId release, Instant end) {
+        return !isPoolClosed && pool.add("closes at " + end);
+    }
+
+    @Override
+    public void close(EventId release) {
+        pool.add("closed");
+    }
+
+    @Override
+    public boolean isPaused(EventId release) {
+        return isPoolPaused;
+    }
+}

@@ -1,0 +1,48 @@
+package com.winemall.order.sales.web;
+
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.firstcome.BatchedEntry;
+import com.winemall.starter.web.AgeCheck;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.tokens.AccountPeriod;
+import com.winemall.tokens.AdultsOnly;
+import com.winemall.tokens.Grade;
+import com.winemall.tokens.Role;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReleaseEntriesTest {
+
+    /// Neither refusal needs anything but the caller.
+    private final ReleaseEntries entries =
+            new ReleaseEntries(null, null, null, null, new AgeCheck(AdultsOnly.ORDER));
+
+    @ParameterizedTest
+    @CsvSource({"false, true, ADULT_CHECK_REQUIRED", "true, false, EMAIL_NOT_CONFIRMED"})
+    void an_entry_needs_a_checked_age_and_a_confirmed_address(
+            boolean isAdult, boolean isConfirmed, String code) {
+        var caller =
+                new Caller(
+                        new CustomerId(UUID.randomUUID()),
+                        "Kim",
+                        Set.of(Role.CUSTOMER),
+                        isConfirmed,
+                        isAdult,
+                        Grade.STANDARD,
+                        AccountPeriod.UNLIMITED,
+                        null,
+                        null);
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() ->
+                        entries.check(
+                                caller,
+                                new BatchedEntry(UUID.randomUUID(), "token", 1, null, null, null)))
+                .matches(refusal -> refusal.problem().code().equals(code));
+    }
+}

@@ -1,0 +1,54 @@
+package com.winemall.simulation;
+
+import com.winemall.order.sales.core.SaleKind;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/// Simulates releases and allocations. It takes the same properties as [PlaceOrderSimulation].
+class SaleSimulation {
+
+    private static final long SEEDS_DEFAULT = 500;
+    private static final long SEEDS = Long.getLong("winemall.simulation.seeds", SEEDS_DEFAULT);
+    private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
+
+    @Test
+    void no_unit_of_a_release_is_promised_twice_and_none_is_lost() {
+        simulate(SaleKind.RELEASE, "ADMISSION PAID", "ADMISSION ENDED", "WISH PAID", "WISH ENDED", "EventCalledOff", "deleted");
+    }
+
+    @Test
+    void no_unit_of_an_allocation_is_promised_twice_and_none_is_lost() {
+        simulate(SaleKind.ALLOCATION, "SHARE PAID", "SHARE ENDED", "WISH PAID", "WISH ENDED", "STAFF PAID", "STAFF ENDED", "AllocationOffered", "AllocationEnding", "AllocationWithdrawn", "WishNotGranted", "EventCalledOff", "deleted");
+    }
+
+    private static void simulate(SaleKind kind, String... expected) {
+        var happened =
+                LongStream.range(FIRST, FIRST + SEEDS)
+                        .parallel()
+                        .mapToObj(seed -> live(kind, seed))
+                        .flatMap(Set::stream)
+                        .collect(Collectors.toSet());
+
+        // What never occurs is not tested.
+        if (SEEDS >= SEEDS_DEFAULT) {
+            assertThat(happened)
+                    .containsExactlyInAnyOrder(expected);
+        }
+    }
+
+    private static Set<String> live(SaleKind kind, long seed) {
+        try {
+            return new SaleWorld(kind, seed, false).live();
+        } catch (RuntimeException e) {
+            var traced = new SaleWorld(kind, seed, true);
+            assertThatException().as("seed %d fails again", seed).isThrownBy(traced::live);
+            throw new Violation(
+                    "seed " + seed + ": " + e + "\n" + String.join("\n", traced.trace()), e);
+        }
+    }
+}

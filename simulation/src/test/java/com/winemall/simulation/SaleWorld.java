@@ -1,0 +1,368 @@
+package com.winemall.simulation;
+
+import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.core.LockedShare;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.sales.core.Placing;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleStatus;
+import static com.winemall.simulation.SimulatedStock.EVENT;
+import static com.winemall.simulation.SimulatedStock.WINE;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.orchestrator.saga.ChargeSettings;
+import com.winemall.orchestrator.saga.Decider;
+import com.winemall.orchestrator.saga.Saga;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.simulation.SimulatedProvider.Card;
+import com.winemall.simulation.SimulatedService.Following;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Random;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/// One simulated release or allocation with one seed. Customers enter, wish, pay, cancel or sleep. The
+/// merchant changes, closes, cancels or deletes the sale, and strangers order the same wine, during
+/// all kinds of failures.
+final class SaleWorld {
+
+    private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Duration TROUBLE = Duration.ofMinutes(4);
+    private static final Duration LIFE = Duration.ofHours(1);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int CUSTOMERS = 5;
+    private static final String STAFF = "merchant";
+
+    private final Random random;
+    private final Network network;
+    private final SimulatedStock stock;
+    private final SimulatedOrders orders;
+    private final SimulatedOrchestrator orchestrator;
+    private final SimulatedSale sale;
+    private SaleStatus before = SaleStatus.SCHEDULED;
+    private int strangers;
+
+    SaleWorld(SaleKind kind, long seed, boolean traced) {
+        random = new Random(seed);
+        network = new Network(random, START, TROUBLE, traced, _ -> {});
+        stock = new SimulatedStock(network, skew(), 4 + random.nextInt(10), 0);
+        var provider = new SimulatedProvider(network, random.nextBoolean(), _ -> {});
+        orders = new SimulatedOrders(network, skew(), World.SETTINGS, provider, this::changed);
+        var coupons = new SimulatedCoupons(network, 0, START);
+        var decider = new Decider(World.TIMES, new ChargeSettings(1));
+        orchestrator = new SimulatedOrchestrator(network, skew(), decider, stock, coupons, orders);
+        var plan =
+                new SalePlan("Spring",
+                        WINE,
+                        3 + random.nextInt(6),
+                        null,
+                        START.plus(network.some(20_000)),
+                        START.plusSeconds(60 + random.nextInt(120)), 3, false, null, List.of(), null, Safeguards.NONE);
+        var leftover =
+                kind == SaleKind.RELEASE || random.nextBoolean() ? Leftover.FOR_SALE
+                        : new Leftover(Leftover.Destination.STAFF, null);
+        sale =
+                new SimulatedSale(
+                        network,
+                        orders,
+                        stock,
+                        Sale.planned(EVENT, kind, plan, leftover, START),
+                        this::nothingIsPromisedTwice);
+        stock.answersTo(orchestrator, sale);
+        orders.tells(orchestrator, stock);
+    }
+
+    /// @return what has happened to the sale and its orders
+    /// @throws Violation if an invariant is broken
+    Set<String> live() {
+        network.act(() -> sale.change(LockedSale::schedule));
+if (!sale.current().isRelease()) {
+network.act(() -> sale.change(this::changeTheList));
+}
+if (random.nextInt(3) == 0) {
+network.at(START.plus(network.some(200_000)), () -> network.act(this::theMerchantEndsIt));
+}
+for (int i = 0; i < 30; i++) {
+            network.at(START.plus(network.some(220_000)), () -> network.act(this::somebodyActs));
+        }
+        if (random.nextInt(4) == 0) {
+            network.brokerIsDown(START.plus(network.some(150_000)), network.some(120_000));
+        }
+        network.at(
+                START.plus(TROUBLE),
+                () -> network.act(() -> sale.change(it -> it.choose(Leftover.FOR_SALE))));
+        tick();
+        network.runUntil(START.plus(LIFE));
+        nothingIsLost();
+        everybodyWasTold();
+aCancellationLeavesNothing();
+Set<String> happened = new HashSet<>();
+sale.orders().forEach(order -> happened.add(order.origin() + " " + SimulatedSale.state(order)));
+if (sale.current().deletedAt() != null) {
+happened.add("deleted");
+}
+        sale.notices().forEach(notice -> happened.add(notice.getClass().getSimpleName()));
+        return happened;
+    }
+
+    private void tick() {
+        List.<Supplier<Following>>of(
+                        orchestrator::tick,
+                        orders::tick,
+                        orders::tickCalls,
+                        stock::tick,
+                        sale::tick)
+                .forEach(network::act);
+if (!network.isTroubled() || random.nextInt(3) == 0) {
+network.act(sale.pool::write);
+}
+        if (network.isTroubled() || !isOver()) {
+            network.after(TICK, this::tick);
+        }
+    }
+
+    private boolean isOver() {
+        return sale.current().status() == SaleStatus.CLOSED && (sale.current().cancellation() == null || sale.current().cancellation().isFinished()) && orders.isSettled()
+                && orchestrator.sagas().stream().allMatch(Saga::isEnded);
+    }
+
+    private Following somebodyActs() {
+        var customer = customer(random.nextInt(CUSTOMERS));
+        int quantity = 1 + random.nextInt(3);
+        return switch (random.nextInt(20)) {
+            case 0 -> sale.change(this::askForMore);
+            case 1 -> stock.receive(quantity);
+            case 2 -> aStrangerOrders(quantity);
+            case 3 -> cancelAnOrder();
+            default -> sale.current().isRelease() ? inARelease(customer, quantity) : inAnAllocation(customer, quantity);
+        };
+    }
+
+    private Following inARelease(CustomerId customer, int quantity) {
+        return sale.hasLiveOrder(customer) ? sale.wish(customer, quantity) : sale.pool.enter(customer, quantity);
+    }
+
+    private Following inAnAllocation(CustomerId customer, int quantity) {
+        return switch (random.nextInt(16)) {
+            case 0, 1 -> sale.change(this::changeTheList);
+            case 2 -> sale.change(it -> it.list().give(customer, quantity, STAFF));
+            case 3 -> sale.changeShare(customer, LockedShare::decline);
+            case 4, 5, 6, 7 -> sale.changeShare(customer, it -> it.wish(random.nextInt(4)));
+            default -> sale.changeShare(customer, it -> take(it, customer, quantity));
+        };
+    }
+
+    private Following theMerchantEndsIt() {
+        return switch (random.nextInt(4)) {
+            case 0 -> sale.change(LockedSale::close);
+            case 1 -> sale.change(it -> it.delete(STAFF));
+            default -> sale.change(it -> it.cancel("Corked."));
+        };
+    }
+
+    private void changeTheList(LockedSale locked) {
+        SequencedMap<CustomerId, Integer> list = new LinkedHashMap<>();
+        for (int i = 0; i < CUSTOMERS; i++) {
+            list.put(customer(random.nextInt(CUSTOMERS)), random.nextInt(3));
+        }
+        locked.list().replace(list, STAFF);
+    }
+
+    private void askForMore(LockedSale locked) {
+        var it = locked.current().plan();
+        locked.replan(
+                new SalePlan(it.name(),
+                        WINE,
+                        it.quantity() + 2,
+                        it.price(),
+                        it.startsAt(),
+                        it.endsAt().plusSeconds(10), it.perCustomer(), false, null, List.of(), null, Safeguards.NONE));
+    }
+
+    /// A customer without an order gets the share, whatever the others have done.
+    private void take(LockedShare locked, CustomerId customer, int quantity) {
+        boolean isTheirs =
+                sale.current().offersShares(orders.now())
+                        && sale.shares().stream()
+                                .anyMatch(it ->
+                                        it.customerId().equals(customer)
+                                                && !it.removed()
+                                                && it.quantity() >= quantity)
+                        && sale.draws().stream()
+                                .noneMatch(it ->
+                                        it.customerId().equals(customer)
+                                                && it.action() == Action.TAKEN
+                                                && it.state() != Draw.State.ENDED);
+        var result = locked.take(quantity, null);
+        require(
+                !isTheirs || result instanceof Placing.Placed,
+                customer + " was refused: " + result);
+    }
+
+    private Following aStrangerOrders(int quantity) {
+        var id = new UUID(5, ++strangers);
+        return orders.place(
+                Order.placed(
+                        new OrderId(id),
+                        new CustomerId(id),
+                        List.of(LineItem.ordered(WINE, quantity, null)),
+                        WhenOutOfStock.CANCEL,
+                        Order.Checkout.NONE,
+                        null,
+                        World.ORDER_TIMES,
+                        orders.now()));
+    }
+
+    private Following cancelAnOrder() {
+        var all = List.copyOf(orders.all());
+        return all.isEmpty()
+                ? Following.nothing()
+                : orders.change(
+                        all.get(random.nextInt(all.size())).id(),
+                        it ->
+                                it.cancel(
+                                        new Order.Cancellation(
+                                                CancelReason.CUSTOMER_REQUEST, null)));
+    }
+
+    private void changed(Order order) {
+        require(
+                order.eventId() == null || order.status() != OrderStatus.STOCK_OUT,
+                order.id() + " did not get the units that it was promised");
+        if (order.status() == OrderStatus.NOTPAYED && random.nextInt(3) > 0) {
+            network.after(
+                    network.some(30_000), () -> network.act(() -> orders.pay(order.id(), Card.OK)));
+        }
+    }
+
+    private void nothingIsPromisedTwice() {
+        var current = sale.current();
+        
+        int promised = 0;
+        boolean isWishOpen = false;
+        for (var share : sale.shares()) {
+            var customer = share.customerId();
+            int taken = sale.ordered(customer, OrderOrigin.SHARE);
+            int granted = sale.ordered(customer, OrderOrigin.WISH);
+            int given = sale.ordered(customer, OrderOrigin.STAFF);
+            require(
+                    taken <= share.quantity() && granted <= share.wished(),
+                    share + " has too much");
+            
+            promised += share.quantity() + given;
+            isWishOpen |= granted < share.wished() && !hasLapsed(customer);
+        }
+        int quantity = current.plan().quantity();
+        require(sale.unitsInOrders() <= quantity, sale.unitsInOrders() + " units are ordered");
+        require(sale.pool.quantity() == 0 || sale.pool.quantity() == quantity, "the pool has " + sale.pool.quantity());
+        for (var wish : sale.wishes()) {
+            require(sale.ordered(wish.customerId(), OrderOrigin.WISH) <= wish.quantity(), wish + " has too much");
+        }
+        require(
+                current.status().isOver() || promised <= quantity,
+                promised + " units are promised");
+        boolean hasJustEnded =
+                current.status() == SaleStatus.RETURNING && before != current.status();
+boolean hadUnits = before != SaleStatus.SCHEDULED && before != SaleStatus.ALLOTTING;
+isWishOpen |= !sale.lockNextWishes(1).isEmpty();
+require(!hasJustEnded || !hadUnits || current.cancellation() != null || sale.unitsInOrders() == quantity || !isWishOpen,
+                "units left although they were wished for");
+        before = current.status();
+    }
+
+    private boolean hasLapsed(CustomerId customer) {
+        return sale.draws().stream()
+                .anyMatch(it ->
+                        it.customerId().equals(customer)
+                                && it.action() == Action.GRANTED
+                                && it.state() == Draw.State.ENDED);
+    }
+
+    private void nothingIsLost() {
+        require(isOver(), "it has not ended: " + sale.current());
+        int sold =
+                orders.all().stream()
+                        .filter(it -> !it.status().isEnded())
+                        .mapToInt(Order::units)
+                        .sum();
+        require(stock.held() == 0, stock.held() + " units are still held");
+        require(stock.gone() == sold, stock.gone() + " units are gone, " + sold + " sold");
+        }
+
+    private void aCancellationLeavesNothing() {
+        if (sale.current().cancellation() != null) {
+            var told = sale.notices().stream().filter(it -> it instanceof QueueEvent.EventCalledOff).map(QueueEvent::customerId).toList();
+            for (var order : sale.orders()) {
+                require(order.status().isEnded(), order.id() + " has outlived its cancelled sale");
+                require(told.contains(order.customerId()), order.customerId() + " was not told");
+            }
+        }
+    }
+
+    /// Mails with the same ticket would be taken for one.
+    private void everybodyWasTold() {
+        var notices = sale.notices();
+        long mails =
+                notices.stream()
+                        .map(it -> List.of(it.customerId(), it.ticket(), it.getClass()))
+                        .distinct()
+                        .count();
+        require(mails == notices.size(), "two mails would be taken for one");
+        for (var share : sale.shares()) {
+            int told =
+                    notices.stream()
+                            .filter(it -> it.customerId().equals(share.customerId()))
+                            .reduce(0, SaleWorld::quantityAfter, (_, later) -> later);
+            require(
+                    sale.current().offers().sentAt() == null
+                            || share.removed()
+                            || told == share.quantity(),
+                    share + " was told " + told);
+        }
+    }
+
+    private static int quantityAfter(int before, QueueEvent notice) {
+        return switch (notice) {
+            case QueueEvent.AllocationOffered offer -> offer.quantity();
+            case QueueEvent.AllocationWithdrawn _ -> 0;
+            default -> before;
+        };
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new Violation(otherwise);
+        }
+    }
+
+    private static CustomerId customer(int number) {
+        return new CustomerId(new UUID(6, number));
+    }
+
+    private Duration skew() {
+        return network.some(2_000).minusSeconds(1);
+    }
+
+    List<String> trace() {
+        return network.trace();
+    }
+}

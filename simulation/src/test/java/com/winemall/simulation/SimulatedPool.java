@@ -1,0 +1,105 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import java.time.Instant;
+import com.winemall.order.orders.core.LineItem;
+import java.util.LinkedHashMap;
+import com.winemall.order.sales.core.LockedSale;
+import java.util.Map;
+import com.winemall.order.orders.core.Order;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.sales.core.ReleasePools;
+import com.winemall.order.sales.core.Sale;
+import java.util.UUID;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.simulation.SimulatedService.Following;
+
+/// What a release can rely on from `libs/first-come`, which has a model and tests of its own: the pool
+/// admits no more than it has, stores its admissions some time later, closes by itself, and reports
+/// when the last admission is stored.
+final class SimulatedPool implements ReleasePools {
+
+    private final SimulatedOrders orders;
+    private final SimulatedSale sale;
+    private final Map<CustomerId, Integer> notStored = new LinkedHashMap<>();
+    private Instant opensAt;
+    private Instant closesAt;
+    private int quantity;
+    private boolean isSettled;
+    private int ids;
+
+    SimulatedPool(SimulatedOrders orders, SimulatedSale sale) {
+        this.orders = orders;
+        this.sale = sale;
+    }
+
+    Following enter(CustomerId customer, int units) {
+        int taken = sale.unitsInOrders() + notStored.values().stream().mapToInt(it -> it).sum();
+        if (opensAt != null && !orders.now().isBefore(opensAt) && !isClosed() && taken + units <= quantity && !sale.hasLiveOrder(customer)) {
+            notStored.putIfAbsent(customer, units);
+        }
+        return Following.nothing();
+    }
+
+    /// Stores one admission with its order, or settles the pool.
+    Following write() {
+        if (!notStored.isEmpty()) {
+            var customer = notStored.keySet().iterator().next();
+            var release = sale.current();
+            var line = LineItem.ordered(release.plan().productId(), notStored.remove(customer), null);
+            return orders.place(Order.ofSale(new OrderId(new UUID(7, ++ids)), customer, line, release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL), World.ORDER_TIMES, orders.now()));
+        }
+        if (isClosed() && !isSettled) {
+            isSettled = true;
+            return sale.change(LockedSale::admissionsStored);
+        }
+        return Following.nothing();
+    }
+
+    int quantity() {
+        return quantity;
+    }
+
+    private boolean isClosed() {
+        return closesAt != null && !orders.now().isBefore(closesAt);
+    }
+
+    @Override
+    public void prepare(EventId release) {}
+
+    @Override
+    public void open(Sale release) {
+        if (opensAt != null) {
+            throw new Violation("the pool was opened twice");
+        }
+        opensAt = release.opensAt();
+        closesAt = release.plan().endsAt();
+        quantity = release.plan().quantity();
+    }
+
+    @Override
+    public void grow(EventId release, int moreUnits) {
+        quantity += moreUnits;
+    }
+
+    @Override
+    public boolean closeAt(EventId release, Instant end) {
+        if (isClosed()) {
+            return false;
+        }
+        closesAt = end;
+        return true;
+    }
+
+    @Override
+    public void close(EventId release) {
+        closesAt = orders.now();
+    }
+
+    @Override
+    public boolean isPaused(EventId release) {
+        return false;
+    }
+}
