@@ -3,15 +3,12 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.password.PasswordLength;
 import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Size;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -53,14 +50,6 @@ class AuthController {
     void logout(@Valid @RequestBody RefreshToken body) {
         sessions.end(body.refreshToken());
     }
-
-    /// The syntax of the address is not checked: an invalid one is answered like an unknown one.
-    ///
-    /// @param code of the second factor, if the member has one
-    record Credentials(
-            @NotNull @Size(min = 1, max = 254) String email,
-            @NotNull @PasswordLength(min = 1) Secret password,
-            @Nullable Secret code) {}
 
     record RefreshToken(@NotNull Secret refreshToken) {}
 }

@@ -4,7 +4,6 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.login.AuthController.Credentials;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.PasswordVerifier;

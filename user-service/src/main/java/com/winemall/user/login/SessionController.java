@@ -37,7 +37,7 @@ class SessionController {
     @PostMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void login(
-            @Valid @RequestBody AuthController.Credentials body,
+            @Valid @RequestBody Credentials body,
             HttpServletRequest request,
             HttpServletResponse response) {
         var tokens = handler.login(body, cookies.client(request, body.email()));
