@@ -214,6 +214,18 @@
         </exclusions>
       </dependency>
       <dependency>
+        <!-- With AspectJ on the class path, Spring would match every bean against aspects at the start. Only JPA auditing needs it. -->
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-data-jpa</artifactId>
+        <version>${spring-boot.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-aspects</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>io.opentelemetry.instrumentation</groupId>
         <artifactId>opentelemetry-jdbc</artifactId>
         <version>${opentelemetry-instrumentation.version}</version>

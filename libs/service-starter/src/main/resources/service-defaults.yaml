@@ -22,6 +22,30 @@ spring:
         socketTimeout: 30
         # Number of executions after which a statement is prepared on the server.
         prepareThreshold: 3
+        # Otherwise the driver's exceptions quote the failed row or batch, and e-mail addresses would reach the log.
+        logServerErrorDetail: false
+  # These settings apply to the services that depend on spring-boot-starter-data-jpa (ADR 13).
+  jpa:
+    open-in-view: false
+    # Hibernate does not connect while it starts, because start caches are recorded without a database. Each service has a
+    # test that validates the mappings instead.
+    hibernate.ddl-auto: none
+    properties:
+      hibernate.boot.allow_jdbc_metadata_access: false
+      jakarta.persistence.database-product-name: PostgreSQL
+      jakarta.persistence.database-major-version: 18
+      hibernate.jdbc.batch_size: 50
+      # A failed statement is logged by the code that handles its exception.
+      hibernate.jdbc.log.errors: false
+      # Mappings are annotations and requests are validated by the controllers, so the start needs no XML parser and no
+      # second validator.
+      hibernate.xml_mapping_enabled: false
+      jakarta.persistence.validation.mode: none
+  # With JPA, this would turn an IllegalStateException of any @Repository class into a DataAccessException, which consumers
+  # retry. JdbcClient and Spring Data's repositories translate their exceptions themselves.
+  persistence.exceptiontranslation.enabled: false
+  # Redis has no repositories, so Spring Data need not search for any.
+  data.redis.repositories.enabled: false
   flyway:
     # The all-in-one program has a directory for each service.
     locations: ["classpath:db/starter", "classpath:${winemall.migrations-directory:db/migration}"]
@@ -134,6 +158,9 @@ logging:
     org.apache.kafka: warn
     org.springframework.kafka: warn
     org.flywaydb: warn
+    org.hibernate: warn
+    org.springframework.data: warn
+    org.springframework.orm: warn
     com.zaxxer.hikari: warn
 
 winemall:

@@ -17,7 +17,8 @@ import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 /// Applies only auto-configurations of libraries that the service has when it runs alone. On the
-/// shared class path every service would otherwise also get the Redis and gateway of the others.
+/// shared class path every service would otherwise also get the JPA, Redis and gateway of the
+/// others.
 final class OwnLibrariesFilter implements AutoConfigurationImportFilter, EnvironmentAware {
 
     private static final Map<String, String> JARS = new ConcurrentHashMap<>();

@@ -5,7 +5,10 @@
   <logger name="io.lettuce" level="error"/>
   <logger name="org.apache.kafka" level="warn"/>
   <logger name="org.flywaydb" level="warn"/>
+  <logger name="org.hibernate" level="warn"/>
   <logger name="org.springdoc" level="error"/>
+  <logger name="org.springframework.data" level="warn"/>
   <logger name="org.springframework.kafka" level="warn"/>
+  <logger name="org.springframework.orm" level="warn"/>
   <logger name="reactor.netty" level="error"/>
 </included>

@@ -101,6 +101,19 @@ public final class ArchitectureRules {
                                                     .startsWith(STREAM_OF_ROWS)))
                     .allowEmptyShould(true);
 
+    /// In the all-in-one program each service has a class loader of its own, in which the proxy of
+    /// a repository can only use public types. Other tests of a service would not notice that.
+    @ArchTest
+    public static final ArchRule ENTITIES_AND_REPOSITORIES_ARE_PUBLIC =
+            classes()
+                    .that()
+                    .areAnnotatedWith("jakarta.persistence.Entity")
+                    .or()
+                    .areAssignableTo("org.springframework.data.repository.Repository")
+                    .should()
+                    .bePublic()
+                    .allowEmptyShould(true);
+
     /// A statement prepared before a column is added fails afterwards if it returns all columns of
     /// the table. See [AddedColumns].
     public static final ArchRule SQL_NAMES_THE_COLUMNS_OF_TABLES =

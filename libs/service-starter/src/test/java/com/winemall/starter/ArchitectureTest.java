@@ -1,6 +1,7 @@
 package com.winemall.starter;
 
 import static com.winemall.test.ArchitectureRules.ADAPTERS_DO_NOT_KNOW_EACH_OTHER;
+import static com.winemall.test.ArchitectureRules.ENTITIES_AND_REPOSITORIES_ARE_PUBLIC;
 import static com.winemall.test.ArchitectureRules.FEATURES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.NAMES_SAY_WHAT_A_THING_IS;
 import static com.winemall.test.ArchitectureRules.ROWS_ARE_READ_AT_ONCE;
@@ -99,6 +100,12 @@ class ArchitectureTest {
     }
 
     @Test
+    void finds_entities_and_repositories_that_are_not_public() {
+        assertThat(violations(ENTITIES_AND_REPOSITORIES_ARE_PUBLIC, planted("entities")))
+                .hasSize(2);
+    }
+
+    @Test
     void every_rule_is_tested_here() {
         assertThat(Arrays.stream(ArchitectureRules.class.getFields()).map(rule -> rule.getName()))
                 .containsExactlyInAnyOrder(
@@ -109,6 +116,7 @@ class ArchitectureTest {
                         "NAMES_SAY_WHAT_A_THING_IS",
                         "SETTINGS_ARE_RECORDS",
                         "ROWS_ARE_READ_AT_ONCE",
+                        "ENTITIES_AND_REPOSITORIES_ARE_PUBLIC",
                         "SQL_NAMES_THE_COLUMNS_OF_TABLES");
     }
 

@@ -1,0 +1,6 @@
+package com.winemall.planted.entities;
+
+import jakarta.persistence.Entity;
+
+@Entity
+class Bottle {}
