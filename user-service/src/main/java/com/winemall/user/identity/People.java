@@ -44,11 +44,11 @@ class People {
     /// Records that a member is this person, and an adult.
     @Transactional
     Member identify(CustomerId id, String person) {
-        var member = members.lock(id.value()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
         if (!member.isIdentified()) {
             var hash = secret.hmac(Purpose.IDENTITIES, person);
             member.identifyAsAdult(hash, changeAccount(hash));
-            members.update(member);
+            members.saveAndFlush(member);
             log.atInfo().addKeyValue("customerId", id).log("member identified as an adult");
         }
         return member;

@@ -58,7 +58,7 @@ class LoginHandler {
         return switch (sessions.renew(refreshToken, repeatable)) {
             case Renewal.Renewed(var customerId, var successor, var beganAtProvider) -> {
                 var member =
-                        members.findById(customerId.value()).orElseThrow(LoginHandler::notValid);
+                        members.findOneById(customerId.value()).orElseThrow(LoginHandler::notValid);
                 // A new password may have been stored since the renewal, and a token for this
                 // version of the member would escape its revocation.
                 if (sessions.isEndedByNewPassword(successor)) {

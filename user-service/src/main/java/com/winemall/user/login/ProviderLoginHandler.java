@@ -61,7 +61,7 @@ class ProviderLoginHandler {
     /// @throws ProblemException `PASSWORD_REQUIRED`
     Optional<TokenPair> login(Identity identity) {
         return links.memberOf(identity)
-                .flatMap(members::lock)
+                .flatMap(members::findLockedById)
                 // The link may have ended while this transaction waited for the lock.
                 .filter(member -> links.memberOf(identity).equals(Optional.of(member.id().value())))
                 .map(member -> open(member, identity));

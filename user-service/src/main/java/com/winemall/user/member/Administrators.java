@@ -35,9 +35,7 @@ public class Administrators {
     /// @throws ProblemException `FORBIDDEN`
     public void lock(CustomerId administrator) {
         lock();
-        if (members.findById(administrator.value())
-                .filter(it -> it.role() == Role.ADMIN)
-                .isEmpty()) {
+        if (!members.existsByRoleAndId(Role.ADMIN, administrator.value())) {
             throw new ProblemException(
                     CommonProblem.FORBIDDEN, "You are no longer an administrator");
         }
@@ -45,7 +43,8 @@ public class Administrators {
 
     /// @throws ProblemException `LAST_ADMINISTRATOR`
     public void requireAnother(Member member) {
-        if (member.role() == Role.ADMIN && !members.hasAdministratorBesides(member.id())) {
+        if (member.role() == Role.ADMIN
+                && !members.existsByRoleAndIdNot(Role.ADMIN, member.id().value())) {
             throw new ProblemException(
                     UserProblem.LAST_ADMINISTRATOR, "Make another member administrator first");
         }

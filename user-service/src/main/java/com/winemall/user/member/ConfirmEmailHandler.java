@@ -25,6 +25,7 @@ class ConfirmEmailHandler {
     private static final Duration FRESH_FOR = Duration.ofMinutes(10);
 
     private final Members members;
+    private final EmailClaims claims;
     private final PasswordVerifier verifier;
     private final EmailTokens tokens;
     private final MailboxQuota quota;
@@ -34,6 +35,7 @@ class ConfirmEmailHandler {
 
     ConfirmEmailHandler(
             Members members,
+            EmailClaims claims,
             PasswordVerifier verifier,
             EmailTokens tokens,
             MailboxQuota quota,
@@ -41,6 +43,7 @@ class ConfirmEmailHandler {
             MemberEvents events,
             Clock clock) {
         this.members = members;
+        this.claims = claims;
         this.verifier = verifier;
         this.tokens = tokens;
         this.quota = quota;
@@ -64,7 +67,7 @@ class ConfirmEmailHandler {
     /// @return false for all other members
     /// @throws ProblemException `FRESH_LOGIN_REQUIRED`
     boolean correct(CustomerId id, EmailAddress email, @Nullable Instant providerLogin) {
-        var member = members.lock(id.value()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
         if (member.hasPassword() || member.emailConfirmed()) {
             return false;
         }
@@ -90,7 +93,7 @@ class ConfirmEmailHandler {
     ///
     /// @return false if too many links are valid
     boolean requestAgain(CustomerId id) {
-        var member = members.lock(id.value()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
         return member.emailConfirmed() || request(member, new EmailAddress(member.email()));
     }
 
@@ -119,13 +122,13 @@ class ConfirmEmailHandler {
     ///   or has confirmed the same mailbox
     void confirm(Secret token) {
         var link = tokens.find(token, Purpose.CONFIRM_EMAIL);
-        var member = members.lock(link.customerId()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
         confirm(member, new EmailAddress(link.email()));
     }
 
     /// @param member locked, or new
     void confirm(Member member, EmailAddress email) {
-        members.claim(member, email);
+        claims.claimForConfirmation(member, email);
         boolean changed = !member.email().equals(email.value());
         if (!member.emailConfirmed() && mailboxes.include(email)) {
             // Access tokens have whole seconds.
@@ -134,7 +137,7 @@ class ConfirmEmailHandler {
             mailboxes.add(new EmailAddress(member.email()));
         }
         member.confirmEmail(email, clock.instant());
-        members.update(member);
+        EmailTaken.ifRefused(() -> members.saveAndFlush(member));
         if (changed) {
             tokens.deleteAll(member.id());
             events.publishChange(member);

@@ -2,13 +2,32 @@ package com.winemall.user.member;
 
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import java.util.Set;
+import org.postgresql.util.PSQLException;
+import org.springframework.dao.DuplicateKeyException;
 
 /// Another member has the e-mail address, or has confirmed the same mailbox.
 public final class EmailTaken extends ProblemException {
 
     private static final long serialVersionUID = 1;
+    private static final Set<String> CONSTRAINTS =
+            Set.of("member_email_once", "member_mailbox_once");
 
     EmailTaken() {
         super(UserProblem.EMAIL_TAKEN, "Log in, or use another address");
+    }
+
+    /// Runs a write of members, and throws this exception if a constraint refuses an address.
+    static void ifRefused(Runnable write) {
+        try {
+            write.run();
+        } catch (DuplicateKeyException e) {
+            if (e.getMostSpecificCause() instanceof PSQLException cause
+                    && cause.getServerErrorMessage() != null
+                    && CONSTRAINTS.contains(cause.getServerErrorMessage().getConstraint())) {
+                throw new EmailTaken();
+            }
+            throw e;
+        }
     }
 }

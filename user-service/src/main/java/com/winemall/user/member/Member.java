@@ -1,37 +1,59 @@
 package com.winemall.user.member;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.jpa.EntityWithAssignedId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
 import com.winemall.user.password.Passwords;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Version;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A member of the shop. A change is stored by [Members#update]. The row is deleted when the member
-/// leaves.
-public final class Member {
+/// A member of the shop. A member is changed only while [Members#findLockedById] locks the row,
+/// which is deleted when the member leaves.
+@Entity
+public final class Member extends EntityWithAssignedId<UUID> {
 
     private static final long FIRST_VERSION = 1;
 
-    private final UUID id;
-    private final Instant createdAt;
+    @Id private UUID id;
+    private Instant createdAt;
     private String email;
+
+    /// The address in lower case, which the database generates. It is mapped only for queries.
+    @Column(insertable = false, updatable = false)
+    @SuppressWarnings("UnusedVariable")
+    private @Nullable String emailKey;
+
     private String name;
     private String passwordHash;
+
+    @Enumerated(EnumType.STRING)
     private Language locale;
+
+    @Enumerated(EnumType.STRING)
     private Grade grade;
+
+    @Enumerated(EnumType.STRING)
     private Role role;
+
+    /// The previous version reads this column instead of the role.
+    @SuppressWarnings("UnusedVariable")
+    private boolean administrator;
+
     private boolean emailConfirmed;
 
-    /// The address without its tag, once confirmed. Unique: one mailbox confirms one account.
+    /// The address without its tag, once confirmed. It is unique, so that one mailbox confirms only
+    /// one account.
+    @SuppressWarnings("UnusedVariable")
     private @Nullable String confirmedMailbox;
 
     private @Nullable Instant confirmedAt;
@@ -40,10 +62,18 @@ public final class Member {
     /// HMAC of what the identification agency calls the person.
     private byte @Nullable [] identityHash;
 
-    private AccountPeriod period;
+    private @Nullable Instant periodFrom;
 
-    /// Consumers of this member's events ignore an event with an older version.
-    private long version;
+    /// It is written only by SQL, when the same person is identified with another account.
+    @Column(insertable = false, updatable = false)
+    private @Nullable Instant periodUntil;
+
+    /// Hibernate increments it when it flushes a change. Consumers of this member's events ignore
+    /// an event with an older version.
+    @Version private long version;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
+    private Member() {}
 
     Member(UUID id, NewMember wanted, Instant createdAt) {
         this.id = id;
@@ -54,31 +84,16 @@ public final class Member {
         this.locale = wanted.locale();
         this.grade = Grade.STANDARD;
         this.role = wanted.role();
+        this.administrator = wanted.role() == Role.ADMIN;
         this.emailConfirmed = wanted.verified();
         this.confirmedMailbox = wanted.verified() ? wanted.email().mailbox() : null;
         this.adult = wanted.verified();
-        this.period = AccountPeriod.UNLIMITED;
         this.version = FIRST_VERSION;
     }
 
-    Member(ResultSet row) throws SQLException {
-        this.id = row.getObject("id", UUID.class);
-        this.createdAt = instant(row, "created_at");
-        this.email = row.getString("email");
-        this.name = row.getString("name");
-        this.passwordHash = row.getString("password_hash");
-        this.locale = Language.of(row.getString("locale"));
-        this.grade = Grade.valueOf(row.getString("grade"));
-        this.role = Role.valueOf(row.getString("role"));
-        this.emailConfirmed = row.getBoolean("email_confirmed");
-        this.confirmedMailbox = row.getString("confirmed_mailbox");
-        this.confirmedAt = instantOrNull(row, "confirmed_at");
-        this.adult = row.getBoolean("adult");
-        this.identityHash = row.getBytes("identity_hash");
-        this.period =
-                new AccountPeriod(
-                        instantOrNull(row, "period_from"), instantOrNull(row, "period_until"));
-        this.version = row.getLong("version");
+    @Override
+    public UUID getId() {
+        return id;
     }
 
     public CustomerId id() {
@@ -141,7 +156,7 @@ public final class Member {
     }
 
     public AccountPeriod period() {
-        return period;
+        return new AccountPeriod(periodFrom, periodUntil);
     }
 
     public long version() {
@@ -150,18 +165,6 @@ public final class Member {
 
     public Instant createdAt() {
         return createdAt;
-    }
-
-    @Nullable String confirmedMailbox() {
-        return confirmedMailbox;
-    }
-
-    byte @Nullable [] identityHash() {
-        return identityHash;
-    }
-
-    long incrementVersion() {
-        return ++version;
     }
 
     /// @return whether a value changed
@@ -187,7 +190,7 @@ public final class Member {
 
     /// For an account whose mailbox belonged to another one before.
     void countFrom(@Nullable Instant from) {
-        period = new AccountPeriod(from, period.until());
+        periodFrom = from;
     }
 
     /// @param confirmed replaces the current address if it is another one
@@ -201,6 +204,7 @@ public final class Member {
     /// Effective with the next access token.
     public void changeRole(Role newRole) {
         role = newRole;
+        administrator = newRole == Role.ADMIN;
     }
 
     void changePassword(String newHash) {

@@ -57,6 +57,7 @@ class MemberController {
     private static final int FOUND_MAX = 20;
 
     private final Members members;
+    private final MemberFinder finder;
     private final RegisterMembersHandler registerMembers;
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
@@ -69,6 +70,7 @@ class MemberController {
 
     MemberController(
             Members members,
+            MemberFinder finder,
             RegisterMembersHandler registerMembers,
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
@@ -79,6 +81,7 @@ class MemberController {
             ProofsOfWork proofs,
             Idempotency idempotency) {
         this.members = members;
+        this.finder = finder;
         this.registerMembers = registerMembers;
         this.updateProfile = updateProfile;
         this.confirmEmail = confirmEmail;
@@ -146,7 +149,7 @@ class MemberController {
     @Operation(summary = "Search for members by name or address")
     @GetMapping("/search")
     List<Profile> search(@Valid MemberSearch words) {
-        return members.search(words.q(), FOUND_MAX).stream().map(Profile::of).toList();
+        return finder.search(words.q(), FOUND_MAX).stream().map(Profile::of).toList();
     }
 
     /// For lists of customers, which are too long for a query string. Unknown ones are left out.
@@ -157,7 +160,9 @@ class MemberController {
                 Objects.requireNonNullElse(body.emails(), List.<String>of()).stream()
                         .map(email -> email.toLowerCase(Locale.ROOT))
                         .toList();
-        return members.findAll(Objects.requireNonNullElse(body.ids(), List.of()), keys).stream()
+        return members
+                .findByIdInOrEmailKeyIn(Objects.requireNonNullElse(body.ids(), List.of()), keys)
+                .stream()
                 .map(Profile::of)
                 .toList();
     }
@@ -165,7 +170,7 @@ class MemberController {
     @Operation(summary = "Get the member's profile")
     @GetMapping("/me")
     Profile own(Caller caller) {
-        return members.findById(caller.id().value())
+        return members.findOneById(caller.id().value())
                 .map(Profile::of)
                 .orElseThrow(AccountDeleted::new);
     }
@@ -181,7 +186,7 @@ class MemberController {
     @Operation(summary = "Get a member")
     @GetMapping("/{id}")
     Profile one(Caller caller, @PathVariable UUID id) {
-        return members.findById(id)
+        return members.findOneById(id)
                 .filter(_ -> caller.isStaff() || caller.id().value().equals(id))
                 .map(Profile::of)
                 .orElseThrow(() ->

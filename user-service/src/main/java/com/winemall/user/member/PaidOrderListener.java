@@ -61,7 +61,8 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
                 .forEach(row -> news.merge(row.orderId(), row, Row::and));
         if (!news.isEmpty()) {
             // Sorted by id, so that two instances cannot deadlock.
-            orders.lower(news.values()).forEach(id -> members.lock(id).ifPresent(this::grade));
+            orders.lower(news.values())
+                    .forEach(id -> members.findLockedById(id).ifPresent(this::grade));
         }
     }
 
@@ -89,13 +90,13 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
         if (order.isPresent() && member.changeGrade(Grade.VIP)) {
             store(member, order.get());
         } else if (order.isEmpty() && member.changeGrade(Grade.STANDARD)) {
-            members.update(member);
+            members.saveAndFlush(member);
             log.atInfo().addKeyValue("customerId", member.id()).log("member is no longer VIP");
         }
     }
 
     private void store(Member member, OrderId order) {
-        members.update(member);
+        members.saveAndFlush(member);
         events.publish(
                 new CustomerBecameVip(member.id(), member.version(), order, clock.instant()));
         log.atInfo()

@@ -36,7 +36,7 @@ public class PasswordVerifier {
     ///
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(Caller caller, Secret password, HttpServletRequest request) {
-        var member = members.findById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
         return verify(member.email(), password, ClientNetwork.of(request));
     }
 
@@ -64,7 +64,7 @@ public class PasswordVerifier {
     public Member lock(VerifiedPassword verified) {
         var before = verified.member();
         attempts.succeeded(before.email(), verified.client());
-        return members.lock(before.id().value())
+        return members.findLockedById(before.id().value())
                 .filter(member -> member.passwordHash().equals(before.passwordHash()))
                 .orElseThrow(PasswordVerifier::badCredentials);
     }

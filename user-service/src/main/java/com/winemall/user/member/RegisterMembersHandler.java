@@ -15,12 +15,15 @@ import org.springframework.transaction.annotation.Transactional;
 public class RegisterMembersHandler {
 
     private final Members members;
+    private final EmailClaims claims;
     private final MemberEvents events;
     private final FreshIds ids;
     private final Clock clock;
 
-    RegisterMembersHandler(Members members, MemberEvents events, FreshIds ids, Clock clock) {
+    RegisterMembersHandler(
+            Members members, EmailClaims claims, MemberEvents events, FreshIds ids, Clock clock) {
         this.members = members;
+        this.claims = claims;
         this.events = events;
         this.ids = ids;
         this.clock = clock;
@@ -35,7 +38,8 @@ public class RegisterMembersHandler {
     public List<Member> handle(List<NewMember> wanted) {
         var now = clock.instant();
         var added = wanted.stream().map(one -> new Member(ids.next(), one, now)).toList();
-        members.add(added);
+        claims.claimForSignUp(added);
+        EmailTaken.ifRefused(() -> members.saveAllAndFlush(added));
         events.publish(
                 added.stream()
                         .map(member ->

@@ -102,13 +102,13 @@ class ResetPasswordController {
         var hash = passwords.hash(body.password());
         transaction.executeWithoutResult(_ -> {
             attempts.reset(link.email(), ClientNetwork.of(request));
-            var member = members.lock(link.customerId()).orElseThrow(AccountDeleted::new);
+            var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
             // Another request may have used the token before this one got the lock.
             tokens.find(body.token(), Purpose.RESET_PASSWORD);
             tokens.deleteAll(member.id());
             member.changePassword(hash);
             sessions.endAll(member.id(), member.version());
-            members.update(member);
+            members.saveAndFlush(member);
             log.atInfo().addKeyValue("customerId", member.id()).log("password reset");
         });
     }

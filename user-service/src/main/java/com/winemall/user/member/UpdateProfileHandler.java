@@ -46,8 +46,8 @@ class UpdateProfileHandler {
     }
 
     Member handle(CustomerId id, UpdateProfile update) {
-        return transaction.execute(
-                _ -> apply(update, members.lock(id.value()).orElseThrow(AccountDeleted::new)));
+        return transaction.execute(_ ->
+                apply(update, members.findLockedById(id.value()).orElseThrow(AccountDeleted::new)));
     }
 
     Member handle(VerifiedPassword verified, UpdateProfile update, Secret newPassword) {
@@ -67,9 +67,7 @@ class UpdateProfileHandler {
                 member.changeProfile(
                         Objects.requireNonNullElse(update.name(), member.name()),
                         Objects.requireNonNullElse(update.locale(), member.locale()));
-        if (changed || update.password() != null) {
-            members.update(member);
-        }
+        members.saveAndFlush(member);
         if (changed) {
             events.publishChange(member);
         }

@@ -65,7 +65,7 @@ class SecondFactorController {
     @Operation(summary = "Turn the second factor on with its first code")
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(Caller caller, @Valid @RequestBody Code body) {
-        var member = members.findById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
         var codes = factors.confirm(member, body.code());
         log.atInfo().addKeyValue("customerId", caller.id()).log("second factor set up");
         return new RecoveryCodes(codes);

@@ -1,12 +1,9 @@
 package com.winemall.user.staff;
 
-import static com.winemall.starter.jdbc.Rows.utc;
-
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.UserEvent.StaffInvited;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
@@ -24,7 +21,6 @@ import java.time.Clock;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -42,7 +38,8 @@ class StaffRoles {
     private final MemberEvents events;
     private final Sessions sessions;
     private final Revocations revocations;
-    private final JdbcClient jdbc;
+    private final StaffInvitations invitations;
+    private final RoleChangeEntries history;
     private final FreshIds ids;
     private final Clock clock;
 
@@ -53,7 +50,8 @@ class StaffRoles {
             MemberEvents events,
             Sessions sessions,
             Revocations revocations,
-            JdbcClient jdbc,
+            StaffInvitations invitations,
+            RoleChangeEntries history,
             FreshIds ids,
             Clock clock) {
         this.administrators = administrators;
@@ -62,7 +60,8 @@ class StaffRoles {
         this.events = events;
         this.sessions = sessions;
         this.revocations = revocations;
-        this.jdbc = jdbc;
+        this.invitations = invitations;
+        this.history = history;
         this.ids = ids;
         this.clock = clock;
     }
@@ -75,8 +74,7 @@ class StaffRoles {
     Member invite(CustomerId invitedBy, EmailAddress email, Role role, String unknownPasswordHash) {
         administrators.lock(invitedBy);
         var member =
-                members.findByEmailKey(email.key())
-                        .flatMap(found -> members.lock(found.id().value()))
+                members.findLockedByEmailKey(email.key())
                         .orElseGet(() -> register(invitedBy, email, unknownPasswordHash));
         if (member.role() == Role.CUSTOMER) {
             sendInvitation(invitedBy, member, role);
@@ -89,7 +87,7 @@ class StaffRoles {
     /// The member sets a password by the link for forgotten ones.
     private Member register(CustomerId invitedBy, EmailAddress email, String passwordHash) {
         var name = email.value().substring(0, email.value().indexOf('@'));
-        var language = members.findById(invitedBy.value()).orElseThrow().locale();
+        var language = members.findOneById(invitedBy.value()).orElseThrow().locale();
         return registerMembers.handle(
                 new NewMember(email, name, passwordHash, language, Role.CUSTOMER, false));
     }
@@ -98,23 +96,11 @@ class StaffRoles {
     private void sendInvitation(CustomerId invitedBy, Member member, Role role) {
         var token = RandomToken.next();
         var now = clock.instant();
-        jdbc.sql(
-                        """
-                        insert into staff_invitation
-                            (customer_id, role, token_hash, invited_by, expires_at)
-                        values (:id, :role, :hash, :by, :expiresAt)
-                        on conflict (customer_id)
-                        do update set role = excluded.role,
-                                      token_hash = excluded.token_hash,
-                                      invited_by = excluded.invited_by,
-                                      expires_at = excluded.expires_at
-                        """)
-                .param("id", member.id().value())
-                .param("role", role.name())
-                .param("hash", Sha256.of(token.value()))
-                .param("by", invitedBy.value())
-                .param("expiresAt", utc(now.plus(INVITED_FOR)))
-                .update();
+        invitations.deleteByCustomerId(member.id().value());
+        // Hibernate would otherwise insert the new row before it deletes the old one.
+        invitations.flush();
+        invitations.saveAndFlush(
+                new StaffInvitation(member.id(), role, token, invitedBy, now.plus(INVITED_FOR)));
         events.publishRequest(
                 new StaffInvited(
                         member.id(),
@@ -131,21 +117,13 @@ class StaffRoles {
     /// @throws ProblemException `INVALID_LINK`
     void accept(CustomerId id, Secret token) {
         administrators.lock();
-        var member = members.lock(id.value()).orElseThrow(StaffRoles::invalidLink);
+        var member = members.findLockedById(id.value()).orElseThrow(StaffRoles::invalidLink);
         var invitation =
-                jdbc.sql(
-                                """
-                                delete from staff_invitation
-                                where customer_id = :id and token_hash = :hash
-                                  and expires_at > :now
-                                returning role, invited_by
-                                """)
-                        .param("id", id.value())
-                        .param("hash", Sha256.of(token.value()))
-                        .param("now", utc(clock.instant()))
-                        .query(Invitation.class)
-                        .optional()
+                invitations
+                        .findOneById(id.value())
+                        .filter(found -> found.canBeAcceptedWith(token, clock.instant()))
                         .orElseThrow(StaffRoles::invalidLink);
+        invitations.delete(invitation);
         if (member.role() != invitation.role()) {
             change(member, invitation.role(), invitation.invitedBy());
         }
@@ -164,7 +142,7 @@ class StaffRoles {
     /// @throws ProblemException `FORBIDDEN` or `LAST_ADMINISTRATOR`
     boolean remove(CustomerId id, CustomerId removedBy) {
         administrators.lock(removedBy);
-        var member = members.lock(id.value()).orElse(null);
+        var member = members.findLockedById(id.value()).orElse(null);
         if (member == null) {
             return false;
         }
@@ -172,32 +150,16 @@ class StaffRoles {
         if (wasStaff) {
             change(member, Role.CUSTOMER, removedBy);
         }
-        jdbc.sql("delete from staff_invitation where invited_by = :id")
-                .param("id", id.value())
-                .update();
-        int invitations =
-                jdbc.sql("delete from staff_invitation where customer_id = :id")
-                        .param("id", id.value())
-                        .update();
-        return wasStaff || invitations > 0;
+        invitations.deleteByInvitedBy(id.value());
+        boolean wasInvited = invitations.deleteByCustomerId(id.value()) > 0;
+        return wasStaff || wasInvited;
     }
 
     /// @param member has another role than `to`; locked, after [Administrators#lock()]
     private void change(Member member, Role to, CustomerId changedBy) {
         administrators.requireAnother(member);
-        jdbc.sql(
-                        """
-                        insert into role_change
-                            (id, customer_id, old_role, new_role, changed_by, changed_at)
-                        values (:id, :customer, :from, :to, :by, :now)
-                        """)
-                .param("id", ids.next())
-                .param("customer", member.id().value())
-                .param("from", member.role().name())
-                .param("to", to.name())
-                .param("by", changedBy.value())
-                .param("now", utc(clock.instant()))
-                .update();
+        history.saveAndFlush(
+                new RoleChangeEntry(ids.next(), member, to, changedBy, clock.instant()));
         log.atInfo()
                 .addKeyValue("customerId", member.id())
                 .addKeyValue("from", member.role())
@@ -208,10 +170,8 @@ class StaffRoles {
             revocations.revoke(member.id(), member.version());
         }
         member.changeRole(to);
-        members.update(member);
+        members.saveAndFlush(member);
         // Staff log in with their password.
         sessions.endAllFromProviders(member.id());
     }
-
-    private record Invitation(Role role, CustomerId invitedBy) {}
 }

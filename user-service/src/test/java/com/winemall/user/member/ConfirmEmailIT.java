@@ -126,11 +126,11 @@ class ConfirmEmailIT {
         var tagged = api.aMember(owner.email().replace("@", "+2@"));
 
         transaction.executeWithoutResult(status -> {
-            var member = members.lock(UUID.fromString(tagged.id())).orElseThrow();
+            var member = members.findLockedById(UUID.fromString(tagged.id())).orElseThrow();
             assertThatThrownBy(() -> confirming.confirm(member, new EmailAddress(tagged.email())))
                     .isInstanceOf(EmailTaken.class);
 
-            assertThat(members.findById(member.id().value()))
+            assertThat(members.findOneById(member.id().value()))
                     .as("an error would have aborted the transaction")
                     .isPresent();
             status.setRollbackOnly();

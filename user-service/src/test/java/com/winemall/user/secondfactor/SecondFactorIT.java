@@ -128,7 +128,7 @@ class SecondFactorIT {
         jdbc.sql("update member set role = 'SUPPORT' where id = :id")
                 .param("id", UUID.fromString(account.id()))
                 .update();
-        var member = members.findById(UUID.fromString(account.id())).orElseThrow();
+        var member = members.findOneById(UUID.fromString(account.id())).orElseThrow();
 
         assertThat(strict.roleOf(member)).isEqualTo(Role.CUSTOMER);
         confirm(account, enrol(account));

@@ -202,6 +202,20 @@ class VipIT {
     }
 
     @Test
+    void a_request_for_a_member_during_a_database_outage_is_asked_to_come_again() {
+        var member = api.aMember();
+
+        database.proxy().shut();
+        var answer = api.get("/api/users/me", member.bearer());
+        database.proxy().open();
+
+        assertThat(answer.status()).isEqualTo(503);
+        assertThat(answer.header("Retry-After")).isEqualTo("2");
+        await().atMost(TIMEOUT)
+                .until(() -> api.get("/api/users/me", member.bearer()).status() == 200);
+    }
+
+    @Test
     void redriven_orders_make_their_customers_vip() {
         var members = Stream.generate(api::aMember).limit(3).toList();
         database.direct().sql("alter table member rename to member_of_another_version").update();

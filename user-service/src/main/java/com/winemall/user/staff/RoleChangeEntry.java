@@ -1,0 +1,50 @@
+package com.winemall.user.staff;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.tokens.Role;
+import com.winemall.user.member.Member;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Instant;
+import java.util.UUID;
+
+/// Records which administrator has changed the role of a member. It is kept when either leaves.
+@Entity
+@Table(name = "role_change")
+@SuppressWarnings("UnusedVariable") // StaffController reads the columns with SQL.
+public final class RoleChangeEntry extends EntityWithAssignedId<UUID> {
+
+    @Id private UUID id;
+    private UUID customerId;
+
+    @Enumerated(EnumType.STRING)
+    private Role oldRole;
+
+    @Enumerated(EnumType.STRING)
+    private Role newRole;
+
+    private UUID changedBy;
+    private Instant changedAt;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
+    private RoleChangeEntry() {}
+
+    /// @param member still has the old role
+    RoleChangeEntry(UUID id, Member member, Role newRole, CustomerId changedBy, Instant now) {
+        this.id = id;
+        this.customerId = member.id().value();
+        this.oldRole = member.role();
+        this.newRole = newRole;
+        this.changedBy = changedBy.value();
+        this.changedAt = now;
+    }
+
+    @Override
+    public UUID getId() {
+        return id;
+    }
+}

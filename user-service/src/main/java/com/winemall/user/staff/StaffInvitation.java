@@ -1,0 +1,58 @@
+package com.winemall.user.staff;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.secret.Sha256;
+import com.winemall.tokens.Role;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.UUID;
+
+/// The invitation of a member to a role. A member has at most one.
+@Entity
+public final class StaffInvitation extends EntityWithAssignedId<UUID> {
+
+    @Id private UUID customerId;
+
+    @Enumerated(EnumType.STRING)
+    private Role role;
+
+    /// The token itself is only in the mail.
+    private byte[] tokenHash;
+
+    private UUID invitedBy;
+    private Instant expiresAt;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
+    private StaffInvitation() {}
+
+    StaffInvitation(CustomerId member, Role role, Secret token, CustomerId by, Instant expiresAt) {
+        this.customerId = member.value();
+        this.role = role;
+        this.tokenHash = Sha256.of(token.value());
+        this.invitedBy = by.value();
+        this.expiresAt = expiresAt;
+    }
+
+    @Override
+    public UUID getId() {
+        return customerId;
+    }
+
+    Role role() {
+        return role;
+    }
+
+    CustomerId invitedBy() {
+        return new CustomerId(invitedBy);
+    }
+
+    boolean canBeAcceptedWith(Secret token, Instant now) {
+        return MessageDigest.isEqual(tokenHash, Sha256.of(token.value())) && expiresAt.isAfter(now);
+    }
+}

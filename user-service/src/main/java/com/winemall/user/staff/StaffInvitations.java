@@ -1,0 +1,23 @@
+package com.winemall.user.staff;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.data.repository.Repository;
+
+/// The invitations, by the id of the invited member. They need no locks of their own, because they
+/// change only under [com.winemall.user.member.Administrators#lock()].
+public interface StaffInvitations extends Repository<StaffInvitation, UUID> {
+
+    Optional<StaffInvitation> findOneById(UUID customerId);
+
+    StaffInvitation saveAndFlush(StaffInvitation invitation);
+
+    void delete(StaffInvitation invitation);
+
+    /// @return how many invitations were deleted
+    long deleteByCustomerId(UUID customerId);
+
+    void deleteByInvitedBy(UUID administratorId);
+
+    void flush();
+}

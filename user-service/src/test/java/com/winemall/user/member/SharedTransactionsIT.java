@@ -1,0 +1,163 @@
+package com.winemall.user.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.messaging.Outage;
+import com.winemall.tokens.Role;
+import com.winemall.user.UserServiceTest;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Hibernate and `JdbcClient` in one transaction, with the defaults that all services share.
+@UserServiceTest
+class SharedTransactionsIT {
+
+    private final Members members;
+    private final JdbcClient jdbc;
+    private final TransactionOperations transaction;
+
+    SharedTransactionsIT(Members members, JdbcClient jdbc, TransactionOperations transaction) {
+        this.members = members;
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+    }
+
+    @Test
+    void sql_sees_a_flushed_entity_and_both_roll_back_together() {
+        var member = aMember("Anna");
+        var commits = new AtomicInteger();
+
+        transaction.executeWithoutResult(status -> {
+            members.saveAndFlush(member);
+            AfterCommit.run(commits::incrementAndGet);
+            assertThat(endPeriodOf(member.getId())).isEqualTo(1);
+            status.setRollbackOnly();
+        });
+
+        assertThat(members.findOneById(member.getId())).isEmpty();
+        assertThat(commits).hasValue(0);
+    }
+
+    @Test
+    void an_entity_does_not_overwrite_a_column_that_sql_has_changed() {
+        var id = members.saveAndFlush(aMember("Anna")).getId();
+
+        transaction.executeWithoutResult(_ -> {
+            var member = members.findLockedById(id).orElseThrow();
+            endPeriodOf(id);
+            member.changeProfile("Bora", Language.KOREAN);
+            members.saveAndFlush(member);
+        });
+
+        assertThat(members.findOneById(id).orElseThrow().period().until()).isNotNull();
+    }
+
+    @Test
+    void a_locked_member_keeps_out_other_changes_but_not_foreign_keys() {
+        var id = members.saveAndFlush(aMember("Anna")).getId();
+
+        transaction.executeWithoutResult(_ -> {
+            assertThat(members.findLockedById(id)).isPresent();
+
+            assertThat(elsewhere(() -> canLock(id, "no key update"))).isFalse();
+            assertThat(elsewhere(() -> canLock(id, "key share"))).isTrue();
+        });
+    }
+
+    @Test
+    void a_connection_that_is_lost_at_any_step_of_a_transaction_is_an_outage() {
+        var id = members.saveAndFlush(aMember("Anna")).getId();
+        List<Consumer<Member>> nextSteps =
+                List.of(
+                        _ -> members.findLockedById(id),
+                        _ -> endPeriodOf(id),
+                        member -> member.changePassword("flushed by the commit"),
+                        _ -> {});
+
+        for (var step : nextSteps) {
+            var failure =
+                    catchThrowable(() ->
+                            transaction.executeWithoutResult(_ -> {
+                                var member = members.findLockedById(id).orElseThrow();
+                                loseConnection();
+                                step.accept(member);
+                            }));
+
+            assertThat(failure).matches(Outage::isCauseOf);
+        }
+    }
+
+    @Test
+    void a_refused_row_is_no_outage_and_its_exception_has_no_address() {
+        var batch = List.of(aMember("Anna"), aMember(""));
+
+        var failure = catchThrowable(() -> members.saveAllAndFlush(batch));
+
+        assertThat(failure).isInstanceOf(DataIntegrityViolationException.class);
+        assertThat(Outage.isCauseOf(failure)).isFalse();
+        for (var cause = failure; cause != null; cause = cause.getCause()) {
+            assertThat(cause).hasMessageNotContaining("example.test");
+        }
+    }
+
+    @Test
+    void the_constraint_refuses_an_address_that_was_not_claimed() {
+        var first = members.saveAndFlush(aMember("Anna"));
+        var second = aMember("Bora", first.email());
+
+        assertThatThrownBy(() -> EmailTaken.ifRefused(() -> members.saveAndFlush(second)))
+                .isInstanceOf(EmailTaken.class);
+    }
+
+    private static Member aMember(String name) {
+        return aMember(name, UUID.randomUUID() + "@example.test");
+    }
+
+    private static Member aMember(String name, String email) {
+        var wanted =
+                new NewMember(
+                        new EmailAddress(email),
+                        name,
+                        "hash",
+                        Language.ENGLISH,
+                        Role.CUSTOMER,
+                        false);
+        return new Member(UUID.randomUUID(), wanted, Instant.EPOCH);
+    }
+
+    private int endPeriodOf(UUID id) {
+        return jdbc.sql("update member set period_until = now() where id = ?").param(id).update();
+    }
+
+    private boolean canLock(UUID id, String mode) {
+        return jdbc.sql("select id from member where id = ? for " + mode + " skip locked")
+                .param(id)
+                .query(UUID.class)
+                .optional()
+                .isPresent();
+    }
+
+    /// Ends the server's process for the current transaction, and waits until it is gone.
+    private void loseConnection() {
+        int process = jdbc.sql("select pg_backend_pid()").query(Integer.class).single();
+        var terminate = jdbc.sql("select pg_terminate_backend(?, 10000)").param(process);
+        assertThat(elsewhere(() -> terminate.query(Boolean.class).single())).isTrue();
+    }
+
+    /// Runs a query on another thread, and so outside of the current transaction.
+    private static boolean elsewhere(Supplier<Boolean> query) {
+        return CompletableFuture.supplyAsync(query).join();
+    }
+}
