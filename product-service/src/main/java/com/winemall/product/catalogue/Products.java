@@ -4,38 +4,32 @@ import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.starter.web.ProblemException;
+import jakarta.persistence.EntityManager;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Adds and changes products.
 @Repository
 class Products {
 
-    private static final String COLUMNS =
-            """
-            name, producer, type, country, region, grapes, vintage, non_vintage, bottle_ml,
-            pack_size, lwin, abv, price, reorder_point, reorder_quantity, advertised,
-            ad_manager_email, stock_manager_email, description, name_ko, producer_ko,
-            description_ko, sku
-            """;
-
+    private final CatalogueEntries entries;
+    private final EntityManager entityManager;
     private final JdbcClient jdbc;
     private final SearchTexts searchTexts;
-    private final JsonMapper json;
 
-    Products(JdbcClient jdbc, SearchTexts searchTexts, JsonMapper json) {
+    Products(
+            CatalogueEntries entries,
+            EntityManager entityManager,
+            JdbcClient jdbc,
+            SearchTexts searchTexts) {
+        this.entries = entries;
+        this.entityManager = entityManager;
         this.jdbc = jdbc;
         this.searchTexts = searchTexts;
-        this.json =
-                json.rebuild().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
     }
 
     /// Adds a product with its stock and the stock's first movement.
@@ -43,18 +37,7 @@ class Products {
     /// @throws ProblemException if another product has its `sku`
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(ProductId id, NewProduct product, Instant now, SearchTexts.Terms terms) {
-        write(
-                jdbc.sql(
-                                """
-                                insert into product (id, search_text, created_at, updated_at, %1$s)
-                                select :id, '', :now, :now, %1$s
-                                from jsonb_populate_record(null::product, :columns::jsonb)
-                                """
-                                        .formatted(COLUMNS))
-                        .param("id", id.value())
-                        .param("columns", columns(ProductChange.to(product)))
-                        .param("now", utc(now)),
-                product.sku());
+        store(new CatalogueEntry(id, product, now));
         searchTexts.refresh(id, terms);
         jdbc.sql("insert into stock (product_id, on_hand) values (:id, :units)")
                 .param("id", id.value())
@@ -76,66 +59,42 @@ class Products {
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean change(
             ProductId id, ProductChange change, Instant now, SearchTexts.Terms terms) {
-        if (change.price() != null) {
-            keepPrice(id, change.price(), now);
+        var entry = entries.findLockedById(id.value()).orElse(null);
+        if (entry == null) {
+            return false;
         }
-        // Columns that are not in the JSON keep their values.
-        int changed =
-                write(
-                        jdbc.sql(
-                                        """
-                                        update product
-                                        set (updated_at, %1$s) = (
-                                            select :now::timestamptz, %1$s
-                                            from jsonb_populate_record(product, :columns::jsonb))
-                                        where id = :id
-                                        """
-                                                .formatted(COLUMNS))
-                                .param("id", id.value())
-                                .param("now", utc(now))
-                                .param("columns", columns(change)),
-                        change.sku() == null ? null : change.sku().orElse(null));
-        if (changed > 0) {
-            searchTexts.refresh(id, terms);
+        long priceBefore = entry.price();
+        entry.apply(change, now);
+        store(entry);
+        if (entry.price() != priceBefore) {
+            keepFormerPrice(id, priceBefore, now);
         }
-        return changed > 0;
+        searchTexts.refresh(id, terms);
+        return true;
     }
 
-    /// Ids are new, so `sku` is the only key that can be taken.
-    private static int write(JdbcClient.StatementSpec statement, @Nullable String sku) {
+    /// Writes the row at once, because the SQL that follows reads it or refers to it.
+    private void store(CatalogueEntry entry) {
         try {
-            return statement.update();
+            entries.saveAndFlush(entry);
         } catch (DuplicateKeyException e) {
-            throw ProblemException.invalid("sku", sku + " is the number of another wine");
+            // Ids are new, so the sku is the only key that can be taken.
+            throw ProblemException.invalid("sku", entry.sku() + " is the number of another wine");
         }
+        // An import stores thousands of entries, and each flush would check all earlier ones again.
+        entityManager.detach(entry);
     }
 
-    private void keepPrice(ProductId id, long next, Instant now) {
+    private void keepFormerPrice(ProductId id, long price, Instant now) {
         jdbc.sql(
                         """
                         insert into former_price (product_id, ended_at, price)
-                        select id, :now, price
-                        from product
-                        where id = :id and price <> :next
-                        for no key update
+                        values (:id, :now, :price)
                         on conflict (product_id, ended_at) do nothing
                         """)
                 .param("id", id.value())
-                .param("next", next)
                 .param("now", utc(now))
+                .param("price", price)
                 .update();
-    }
-
-    /// The changed fields as JSON, by column.
-    private String columns(ProductChange change) {
-        ObjectNode columns = json.valueToTree(change);
-        if (change.nonVintage() != null) {
-            if (change.nonVintage()) {
-                columns.putNull("vintage");
-            }
-        } else if (change.vintage() != null && change.vintage().isPresent()) {
-            columns.put("non_vintage", false);
-        }
-        return columns.toString();
     }
 }
