@@ -21,6 +21,10 @@
       <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.winemall</groupId>
       <artifactId>service-starter-test</artifactId>
       <scope>test</scope>

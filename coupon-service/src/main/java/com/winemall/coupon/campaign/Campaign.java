@@ -47,9 +47,4 @@ public record Campaign(
                 closedAt,
                 hash);
     }
-
-    /// When its first coupon could be claimed.
-    public Instant opensAt() {
-        return validFrom != null && validFrom.isAfter(createdAt) ? validFrom : createdAt;
-    }
 }

@@ -90,8 +90,8 @@ class CampaignClaims implements EntryApi<Claim> {
         caller.requireConfirmedEmail();
         if (!caller.period().equals(AccountPeriod.UNLIMITED)
                 && campaigns
-                        .find(campaignId)
-                        .filter(campaign -> !caller.period().includes(campaign.opensAt()))
+                        .opensAt(campaignId)
+                        .filter(opensAt -> !caller.period().includes(opensAt))
                         .isPresent()) {
             throw new ProblemException(
                     CouponApiProblem.INELIGIBLE, "Another account of yours can claim it");
