@@ -34,6 +34,7 @@
     <module>simulation</module>
     <module>pages</module>
     <module>gateway</module>
+    <module>pages/tests</module>
     <module>deploy/all-in-one</module>
     <module>deploy/simulators</module>
     <module>deploy/local</module>

@@ -180,7 +180,7 @@
         </dependency>
         <dependency>
           <groupId>com.winemall</groupId>
-          <artifactId>gateway</artifactId>
+          <artifactId>pages-tests</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -8,9 +8,9 @@ import static com.winemall.local.command.OpenMall.SHOP_URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.winemall.gateway.pages.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Offers;
+import com.winemall.pages.Chromium;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

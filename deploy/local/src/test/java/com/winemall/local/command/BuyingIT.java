@@ -5,10 +5,10 @@ import static com.winemall.local.command.OpenMall.eventually;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import com.winemall.gateway.pages.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Mailbox;
 import com.winemall.local.client.Offers;
+import com.winemall.pages.Chromium;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

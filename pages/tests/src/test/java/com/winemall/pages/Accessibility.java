@@ -1,0 +1,98 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.deque.html.axecore.args.AxeRunOptions;
+import com.deque.html.axecore.playwright.AxeBuilder;
+import com.deque.html.axecore.results.Rule;
+import com.google.gson.JsonParser;
+import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Checks a page with axe (WCAG 2.2 AA), and whether it fits the screen and keeps still.
+final class Accessibility {
+
+    private static final List<String> WCAG =
+            List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice");
+    private static final int PHONE_WIDTH = 320;
+
+    private static final int COMMON_PHONE_WIDTH = 360;
+    private static final int TEXT_PIXELS = 16;
+    private static final double LAYOUT_SHIFT_MAX = 0.1;
+
+    /// The sum of all shifts since the page was opened.
+    private static final String LAYOUT_SHIFT =
+            """
+            () => {
+              const shifts = new PerformanceObserver(() => {});
+              shifts.observe({ type: "layout-shift", buffered: true });
+              return shifts.takeRecords().reduce((sum, shift) => sum + shift.value, 0);
+            }\
+            """;
+
+    private Accessibility() {}
+
+    /// @param page of a member who is logged in
+    static Map<String, Object> faults(
+            Page page, String address, List<String> paths, String language, ColorScheme scheme) {
+        // Without motion: text that still fades in has too little contrast.
+        page.emulateMedia(
+                new Page.EmulateMediaOptions()
+                        .setColorScheme(scheme)
+                        .setReducedMotion(ReducedMotion.REDUCE));
+        page.evaluate("language => localStorage.setItem('language', language)", language);
+        Map<String, Object> faults = new LinkedHashMap<>();
+        var browser = page.context().newCDPSession(page);
+        for (var path : paths) {
+            page.setViewportSize(1280, 800);
+            page.navigate(address + path);
+            assertThat(page.locator("h1")).isVisible();
+            assertThat(page.locator("html")).hasAttribute("lang", language);
+            var shift = (Number) page.evaluate(LAYOUT_SHIFT);
+            // The parts of a page of the console come from several services, each when it can.
+            if (shift.doubleValue() > LAYOUT_SHIFT_MAX && !path.startsWith("/console")) {
+                faults.put(path + " shifts while it loads", shift);
+            }
+            page.evaluate("document.querySelectorAll('details').forEach(it => (it.open = true))");
+            for (var fault : violations(page)) {
+                faults.put(path + " " + fault.getId(), fault.getNodes());
+            }
+            page.setViewportSize(PHONE_WIDTH, 640);
+            var width = page.evaluate("document.documentElement.scrollWidth");
+            if (!width.equals(PHONE_WIDTH)) {
+                faults.put(path + " is too wide for a phone", width);
+            }
+            page.setViewportSize(COMMON_PHONE_WIDTH, 640);
+            setTextSize(browser, 2 * TEXT_PIXELS);
+            width = page.evaluate("document.documentElement.scrollWidth");
+            if (!width.equals(COMMON_PHONE_WIDTH)) {
+                faults.put(path + " is too wide with text at 200 %", width);
+            }
+            setTextSize(browser, TEXT_PIXELS);
+        }
+        return faults;
+    }
+
+    /// As in the browser's settings.
+    private static void setTextSize(CDPSession browser, int pixels) {
+        var sizes = JsonParser.parseString("{\"fontSizes\":{\"standard\":%d}}".formatted(pixels));
+        browser.send("Page.setFontSizes", sizes.getAsJsonObject());
+    }
+
+    /// The pages have no frames, which need the other, slower mode.
+    private static List<Rule> violations(Page page) {
+        var options = new AxeRunOptions();
+        options.setResultTypes(List.of("violations"));
+        return new AxeBuilder(page)
+                .setLegacyMode(true)
+                .options(options)
+                .withTags(WCAG)
+                .analyze()
+                .getViolations();
+    }
+}

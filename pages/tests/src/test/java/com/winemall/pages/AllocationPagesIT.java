@@ -1,0 +1,142 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.StorefrontIT.button;
+import static com.winemall.pages.StorefrontIT.heading;
+import static com.winemall.pages.StorefrontIT.logIn;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/// Allocations in a real browser, for the customer and for the merchant.
+@ShopTest
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class AllocationPagesIT {
+
+    private static final String CONSOLE = "/console/allocations/" + FakeAllocations.ID;
+
+    private final FakeShop shop;
+    private final String address;
+
+    AllocationPagesIT(FakeShop shop, @LocalServerPort int port) {
+        this.shop = shop;
+        this.address = "http://localhost:" + port;
+        shop.open();
+    }
+
+    @Test
+    void a_customer_sees_the_share_on_the_first_page_declines_and_then_takes_a_part(Page page) {
+        shop.allocations.offer(3);
+        logIn(page, address);
+        page.navigate(address);
+        assertThat(heading(page, "3 bottles are yours until Friday 4 December, 18:00")).isVisible();
+
+        button(page, "None this time").click();
+        assertThat(page.getByText("You can change your mind")).isVisible();
+        button(page, "One fewer").click();
+        button(page, "Take 2 bottles for 500,000 won").click();
+
+        assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
+        assertThat(shop.allocations.received).containsExactly(Map.of("quantity", 2));
+    }
+
+    @Test
+    void a_merchant_pastes_a_list_sees_what_is_wrong_and_sends_the_offers(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + CONSOLE);
+        var list = page.getByLabel("Paste from your spreadsheet");
+
+        list.fill("kim@example.com\t4\nlee@example.com\t3");
+        assertThat(page.getByText("That is 1 too many")).isVisible();
+        assertThat(button(page, "Save and send the offers")).isHidden();
+        var file = "kim@example.com,4\nlee@example.com,2\npark@exmple.com,1".getBytes(UTF_8);
+        page.getByLabel("Or upload a CSV file")
+                .setInputFiles(new FilePayload("list.csv", "text/csv", file));
+        assertThat(page.getByText("Has no account")).isVisible();
+        assertThat(page.getByText("1 row will be left out")).isVisible();
+        button(page, "Save and send the offers").click();
+
+        assertThat(page.getByLabel("Who took what")).containsText("lee@example.com");
+        assertThat(shop.allocations.received)
+                .containsExactly(
+                        List.of(
+                                Map.of("email", "kim@example.com", "quantity", 4),
+                                Map.of("email", "lee@example.com", "quantity", 2)));
+        assertThat(shop.refused).isEmpty();
+    }
+
+    @Test
+    void the_longest_list_is_saved(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + CONSOLE);
+        var list =
+                IntStream.range(0, 5_000)
+                        .mapToObj("a.customer.with.number.%d@example.com,0"::formatted)
+                        .collect(Collectors.joining("\n"));
+
+        page.locator("[type=file]")
+                .setInputFiles(new FilePayload("list.csv", "text/csv", list.getBytes(UTF_8)));
+        page.locator(".list-editor .primary").click();
+
+        assertThat(page.locator(".shares tbody tr")).hasCount(5_000);
+    }
+
+    @Test
+    void an_allocation_that_was_made_by_mistake_is_deleted(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + CONSOLE);
+
+        button(page, "Delete").click();
+        assertThat(page.getByText("are told that it is withdrawn")).isVisible();
+        page.locator("dialog[open] .danger").click();
+
+        assertThat(page.locator("main .notice")).hasText("“Spring” was deleted.");
+        assertThat(shop.allocations.received).containsExactly("deleted");
+    }
+
+    @Test
+    void a_list_is_suggested_with_its_rule_and_a_bottle_is_given_by_hand(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + CONSOLE);
+
+        page.getByText("Or start from what customers bought").click();
+        assertThat(page.getByText("in proportion to what each customer has paid")).isVisible();
+        button(page, "Suggest a list").click();
+        assertThat(page.getByText("1 customer, 6 of 6 bottles")).isVisible();
+        page.getByText("Give bottles by hand").click();
+        var form = page.locator("details[open]").first();
+        form.locator("[name=email]").fill("lee@example.com");
+        form.locator("[name=quantity]").fill("1");
+        button(page, "Place the order").click();
+
+        assertThat(page.getByText("The order is placed")).isVisible();
+        assertThat(shop.allocations.received)
+                .containsExactly(Map.of("email", "lee@example.com", "quantity", 1));
+    }
+
+    @Test
+    void the_pages_are_accessible_and_fit_a_phone(Page page) {
+        shop.role = "ADMIN";
+        shop.allocations.offer(3);
+        logIn(page, address);
+        var pages = List.of("/", "/allocations", "/console/allocations", CONSOLE);
+
+        assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();
+    }
+}

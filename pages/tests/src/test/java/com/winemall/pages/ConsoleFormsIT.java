@@ -1,0 +1,293 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.StorefrontIT.button;
+import static com.winemall.pages.StorefrontIT.heading;
+import static com.winemall.pages.StorefrontIT.link;
+import static com.winemall.pages.StorefrontIT.logIn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/// What the console's forms say before and after they are sent.
+@ShopTest
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class ConsoleFormsIT {
+
+    private final FakeShop shop;
+    private final String address;
+
+    ConsoleFormsIT(FakeShop shop, @LocalServerPort int port) {
+        this.shop = shop;
+        this.address = "http://localhost:" + port;
+    }
+
+    @BeforeEach
+    void open_the_console(Page page) {
+        shop.open();
+        shop.role = "ADMIN";
+        logIn(page, address);
+    }
+
+    @AfterEach
+    void no_page_asked_for_more_than_its_reader_may_do() {
+        assertThat(shop.refused).isEmpty();
+    }
+
+    @Test
+    void a_new_wine_is_shown_as_in_the_shop_while_it_is_typed(Page page) {
+        page.navigate(address + "/console/stock");
+        assertThat(link(page, "Add a wine")).hasCount(2);
+        link(page, "Add a wine").last().click();
+        var card = page.locator(".product-card");
+        var blank = card.locator("img").getAttribute("src");
+        assertThat(page.getByLabel("LWIN")).isHidden();
+        assertThat(page.locator("datalist option")).hasCount(2);
+
+        fill(
+                page.locator("main form"),
+                "name=Kabinett",
+                "producer=Weingut Test",
+                "vintage=2022",
+                "country=칠레",
+                "region=Maipo",
+                "grapes=Riesling, ",
+                "abv=9",
+                "price=40000",
+                "initialStock=12");
+
+        assertThat(card)
+                .hasText(Pattern.compile("12 left\\s*Kabinett 2022\\s*Chile, Maipo\\s*40,000 won"));
+        assertThat(card.locator("img")).not().hasAttribute("src", blank);
+        button(page, "Add wine").click();
+        assertThat(page).hasURL(address + "/console/stock/" + FakeCatalogue.ADDED);
+        assertThat(page.locator("main .notice")).hasText("“Kabinett 2022” is in the shop.");
+        assertThat(shop.catalogue.received.getFirst())
+                .containsAllEntriesOf(
+                        Map.of(
+                                "grapes",
+                                List.of("Riesling"),
+                                "vintage",
+                                2022,
+                                "bottleMl",
+                                750,
+                                "initialStock",
+                                12));
+    }
+
+    @Test
+    void a_wrong_field_that_is_folded_away_is_unfolded(Page page) {
+        page.navigate(address + "/console/new-wine");
+        var more = page.getByText("More: size");
+        more.click();
+        page.getByLabel("Bottle, in ml").clear();
+        more.click();
+
+        button(page, "Add wine").click();
+
+        assertThat(page.getByLabel("Bottle, in ml")).isVisible();
+        assertThat(shop.catalogue.received).isEmpty();
+    }
+
+    @Test
+    void a_wine_that_was_ordered_is_not_deleted(Page page) {
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+
+        delete(page);
+
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Take it off sale instead");
+    }
+
+    @Test
+    void a_deleted_release_is_gone_from_the_list_which_says_so_once(Page page) {
+        var name = FakeShop.text(shop.releases.events.get("before"), "name");
+        page.navigate(address + "/console/events");
+        link(page, name).click();
+
+        delete(page);
+
+        assertThat(page.locator("main .notice")).hasText("“" + name + "” was deleted.");
+        // The gateway keeps the list for a second, so the row may be there, struck through.
+        assertThat(page.locator("tbody tr:not(.over)")).hasCount(3);
+        page.locator("tbody a[href$=closed]").click();
+        delete(page);
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Customers have ordered or waited");
+        page.goBack();
+        assertThat(heading(page, "Releases").first()).isVisible();
+        assertThat(page.locator("main .notice")).isHidden();
+    }
+
+    /// All forms that would count again. The others lead to another page, are gone, or show what is
+    /// stored.
+    @Test
+    void a_form_that_was_sent_is_empty_and_says_what_it_did(Page page) {
+        shop.releases.events.get("before").put("productId", FakeShop.ALMAVIVA);
+
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        assertEmptied(
+                unfold(page, "Receive bottles"),
+                "The bottles are in stock.",
+                "quantity=6",
+                "reference=a");
+        assertEmptied(unfold(page, "Correct the stock"), "Saved.", "quantity=-2", "reason=broken");
+        page.navigate(address + "/console/events/before");
+        assertEmptied(
+                unfold(page, "A delivery for this release"),
+                "The bottles are in stock.",
+                "received=6",
+                "reference=b");
+        page.navigate(address + "/console/allocations/" + FakeAllocations.ID);
+        assertEmptied(
+                unfold(page, "Give bottles by hand"),
+                "The order is placed.",
+                "email=lee@example.com",
+                "quantity=1");
+        page.navigate(address + "/console/orders/PREPARING");
+        var refund = unfold(page, "Refund");
+        button(page, "All bottles").click();
+        assertEmptied(refund, "under way", "reason=broken", "message=Sorry");
+        page.navigate(address + "/console/staff");
+        var invitation = unfold(page, "Invite, or change a role");
+        invitation.getByRole(AriaRole.RADIO).first().check();
+        assertEmptied(invitation, "Done.", "email=jiwoo@example.com");
+        page.navigate(address + "/console/coupons");
+        var campaign = unfold(page, "New campaign");
+        assertEmptied(
+                campaign,
+                "Saved.",
+                "name=May",
+                "value=10",
+                "quantity=5",
+                "validUntil=2099-12-31T23:59");
+        assertThat(campaign.getByLabel("Amount")).isChecked();
+
+        button(page, "Issue more").first().click();
+        fill(page.locator("dialog[open]"), "quantity=100");
+        page.locator("dialog[open] .danger").click();
+        assertThat(page.getByText("12 / 600")).isVisible();
+        button(page, "Issue more").first().click();
+        assertThat(page.locator("dialog[open] [name=quantity]")).isEmpty();
+    }
+
+    @Test
+    void a_form_that_is_gone_after_it_was_sent_leaves_a_word(Page page) {
+        shop.orders.get("PREPARING").put("fulfilment", Map.of("type", "PICKUP", "storeId", "s1"));
+        page.navigate(address + "/console/orders/PREPARING");
+
+        unfold(page, "Ready for pick-up").getByRole(AriaRole.BUTTON).click();
+
+        assertThat(heading(page, "ready for pick-up")).isVisible();
+        assertThat(page.getByText("Saved.")).isVisible();
+    }
+
+    @Test
+    void broken_bottles_stay_off_the_shelf_when_their_number_is_typed_last(Page page) {
+        page.navigate(address + "/console/orders/PREPARING");
+        var refund = unfold(page, "Refund");
+
+        refund.getByLabel("Sell the bottles again").uncheck();
+        refund.getByLabel("Bottles of Almaviva").fill("1");
+
+        assertEmptied(refund, "under way", "reason=broken");
+        assertThat(shop.console.actions.getFirst()).contains("restock=false");
+    }
+
+    @Test
+    void pausing_a_healthy_order_is_folded_away(Page page) {
+        var saga = shop.console.list("/api/sagas").getFirst();
+        saga.keySet().removeAll(List.of("stuckReason", "pendingCommand"));
+        saga.put("state", "ORDER_COMPLETED");
+        page.navigate(address + "/console/orders/" + FakeShop.UNPAID);
+        var fold = page.getByText("If the order does not go on");
+
+        assertThat(fold).isVisible();
+        assertThat(button(page, "Pause order")).isHidden();
+        fold.click();
+        assertThat(button(page, "Pause order")).isVisible();
+    }
+
+    @Test
+    void a_downloaded_csv_file_keeps_its_byte_order_mark(Page page) throws IOException {
+        page.navigate(address + "/console/stock");
+
+        var file = page.waitForDownload(() -> button(page, "Download (CSV)").click());
+
+        assertThat(Files.readAllBytes(file.path()))
+                .startsWith(0xEF, 0xBB, 0xBF)
+                .isEqualTo(FakeCatalogue.FILE);
+    }
+
+    @Test
+    void each_role_says_what_it_may_do_where_it_is_given(Page page) {
+        page.navigate(address + "/console/staff");
+
+        var roles = unfold(page, "Invite, or change a role").locator(".option");
+
+        assertThat(roles)
+                .containsText(
+                        new String[] {
+                            "Cellar Packs, ships",
+                            "Support Answers customers",
+                            "Administrator May do everything"
+                        });
+        assertThat(roles.first()).containsText("Returns, Stock.");
+    }
+
+    @Test
+    void the_rules_of_the_audit_are_in_the_readers_language(Page page) {
+        page.navigate(address + "/console/audit");
+
+        button(page, "한국어").click();
+
+        assertThat(page.getByText("끝난 주문이 재고를 잡고 있지 않습니다 (유예 10초)")).isVisible();
+        assertThat(page.locator("[lang=en]").getByText("Every captured payment has an order"))
+                .isVisible();
+    }
+
+    private static Locator unfold(Page page, String title) {
+        var summary = page.locator("summary:text-is('%s')".formatted(title));
+        summary.click();
+        return summary.locator("xpath=../form");
+    }
+
+    /// @param fields each `name=value`
+    private static void fill(Locator form, String... fields) {
+        for (var field : fields) {
+            input(form, field).fill(field.substring(field.indexOf('=') + 1));
+        }
+    }
+
+    private static Locator input(Locator form, String field) {
+        return form.locator("[name=%s]".formatted(field.substring(0, field.indexOf('='))));
+    }
+
+    private static void assertEmptied(Locator form, String words, String... fields) {
+        fill(form, fields);
+
+        form.getByRole(AriaRole.BUTTON).last().click();
+
+        assertThat(form.getByRole(AriaRole.STATUS)).containsText(words);
+        for (var field : fields) {
+            assertThat(input(form, field)).isEmpty();
+        }
+    }
+
+    private static void delete(Page page) {
+        button(page, "Delete").click();
+        page.locator("dialog[open] button.danger").click();
+    }
+}

@@ -1,0 +1,718 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.StorefrontIT.button;
+import static com.winemall.pages.StorefrontIT.heading;
+import static com.winemall.pages.StorefrontIT.link;
+import static com.winemall.pages.StorefrontIT.logIn;
+import static com.winemall.pages.StorefrontIT.press;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.LoadState;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/// The operators' console in a real browser.
+@ShopTest
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class ConsoleIT {
+
+    private static final List<String> PAGES =
+            List.of(
+                    "/console",
+                    "/console/system",
+                    "/console/customers?q=Kim",
+                    "/console/customers/018f0000-0000-7000-8000-0000000000aa",
+                    "/console/packing",
+                    "/console/packing/PREPARING",
+                    "/console/packing/slips",
+                    "/console/pickup",
+                    "/console/returns",
+                    "/console/payments",
+                    "/console/orders",
+                    "/console/orders/" + FakeShop.UNPAID,
+                    "/console/orders/PREPARING",
+                    "/console/events",
+                    "/console/events/before",
+                    "/console/events/open",
+                    "/console/events/closed",
+                    "/console/allocations",
+                    "/console/stock",
+                    "/console/stock/" + FakeShop.ALMAVIVA,
+                    "/console/new-wine",
+                    "/console/coupons",
+                    "/console/holidays",
+                    "/console/mails",
+                    "/console/dead-letters",
+                    "/console/audit",
+                    "/console/staff",
+                    "/console/no/such/page");
+
+    /// One pixel.
+    private static final byte[] WEBP =
+            Base64.getDecoder()
+                    .decode("UklGRiQAAABXRUJQVlA4IBgAAAAwAQCdASoBAAEAAwA0JaQAA3AA/vuUAAA=");
+
+    private final FakeShop shop;
+    private final String address;
+
+    ConsoleIT(FakeShop shop, @LocalServerPort int port) {
+        this.shop = shop;
+        this.address = "http://localhost:" + port;
+    }
+
+    @BeforeEach
+    void open_the_shop() {
+        shop.open();
+        shop.role = "ADMIN";
+    }
+
+    @AfterEach
+    void no_page_asked_for_more_than_its_reader_may_do() {
+        assertThat(shop.refused).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ko, LIGHT", "en, DARK"})
+    void every_page_is_accessible_and_fits_a_phone(String language, ColorScheme scheme, Page page) {
+        logIn(page, address);
+
+        var faults = Accessibility.faults(page, address, PAGES, language, scheme);
+
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    void only_staff_can_see_the_console(Page page) {
+        shop.role = "CUSTOMER";
+        page.navigate(address + "/console/mails");
+        page.getByLabel("Email address").fill("kim@example.com");
+        page.getByLabel("Password").fill(FakeShop.PASSWORD);
+        button(page, "Sign in").click();
+
+        assertThat(heading(page, "This page is for staff")).isVisible();
+        assertThat(page).hasURL(address + "/console/mails");
+        assertThat(link(page, "Emails")).isHidden();
+    }
+
+    @Test
+    void the_language_changes_at_once(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/stock");
+
+        button(page, "한국어").click();
+        assertThat(heading(page, "재고")).isVisible();
+        button(page, "English").click();
+        assertThat(heading(page, "Stock")).isVisible();
+    }
+
+    @Test
+    void a_bottle_that_came_back_is_refunded_and_not_sold_again(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/returns");
+
+        button(page, "We have it").click();
+        page.getByRole(AriaRole.DIALOG)
+                .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("We have it"))
+                .click();
+
+        assertThat(page.getByText("refunded", new Page.GetByTextOptions().setExact(true)))
+                .isVisible();
+        assertThat(shop.console.actions)
+                .containsExactly(
+                        "/api/withdrawals/018f0000-0000-7000-8000-0000b37a66d0/receipt"
+                                + " {restock=false}");
+    }
+
+    @Test
+    @Tag("smoke")
+    void a_stuck_order_is_found_explained_and_cancelled_with_the_keyboard_alone(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console");
+        press(page.getByText("System: 3 orders stuck"), "Enter");
+        assertThat(
+                        heading(
+                                page,
+                                "3 orders stuck, 2 messages failed, 1 email not delivered."
+                                        + " Everything else is fine"))
+                .isVisible();
+        press(link(page, "7F50 D1A6"), "Enter");
+        assertThat(heading(page, "Order 7F50 D1A6 is waiting for coupon-service")).isFocused();
+
+        press(page.getByRole(AriaRole.RADIO).first(), "ArrowRight");
+        assertThat(page.getByText("The customer is told")).isVisible();
+        assertThat(page.getByText("Bottles that were set aside go to the queue")).isVisible();
+        assertThat(page.getByText("ReleaseStock").first()).isHidden();
+        page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName("Reason")).focus();
+        page.keyboard().type("coupon-service is down");
+        page.keyboard().press("Enter");
+
+        assertThat(page.getByText("Done: Cancel. The order is now: releasing stock.")).isVisible();
+        assertThat(shop.console.actions)
+                .containsExactly(
+                        "/api/sagas/%s/cancel {reason=coupon-service is down}"
+                                .formatted(FakeShop.UNPAID));
+    }
+
+    @Test
+    void the_tab_key_reaches_every_control_of_every_page(Page page) {
+        logIn(page, address);
+        Map<String, List<?>> unreached = new HashMap<>();
+
+        for (var path : PAGES) {
+            page.navigate(address + path);
+            assertThat(page.locator("h1")).isVisible();
+            page.waitForLoadState(LoadState.NETWORKIDLE);
+            unreached.put(path, new Keys(page).unreached());
+        }
+
+        unreached.values().removeIf(List::isEmpty);
+        assertThat(unreached).isEmpty();
+    }
+
+    @Test
+    void a_days_work_is_done_with_the_keyboard_alone(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console");
+        var keys = new Keys(page);
+
+        keys.enter(menu(page, "Add a wine"));
+        keys.type(field(page, "Name"), "Kabinett");
+        keys.type(field(page, "Producer"), "Weingut Test");
+        keys.type(field(page, "Type"), "White");
+        keys.press(page.getByLabel("Non-vintage"), "Space");
+        keys.type(field(page, "Country"), "Chile");
+        keys.type(field(page, "Region"), "Maipo");
+        keys.type(field(page, "Grapes"), "Riesling");
+        keys.type(page.getByLabel("Alcohol"), "9");
+        keys.type(page.getByLabel("Price"), "40000");
+        keys.type(field(page, "Bottles on hand"), "12");
+        keys.send();
+        assertThat(page.locator("main .notice")).containsText("is in the shop");
+        assertThat(shop.catalogue.received.getFirst())
+                .containsEntry("type", "WHITE")
+                .containsEntry("nonVintage", true);
+        keys.enter(button(page, "Delete"));
+        keys.enter(dialog(page).locator("button.danger"));
+        assertThat(page.locator("main .notice")).containsText("was deleted");
+
+        keys.enter(link(page, "Almaviva 2020"));
+        keys.enter(page.getByText("Receive bottles"));
+        keys.type(unfolded(page).getByLabel("Bottles"), "60");
+        keys.type(unfolded(page).getByLabel("Reference"), "delivery note 7");
+        keys.send();
+        assertThat(page.getByText("The bottles are in stock.")).isVisible();
+
+        keys.enter(menu(page, "Packing"));
+        keys.enter(page.locator("main a[href='/console/orders/PREPARING']"));
+        keys.enter(page.getByText("Refund", exactly()));
+        keys.press(page.getByLabel("Bottles of Almaviva"), "ArrowUp");
+        keys.type(unfolded(page).getByLabel("Reason"), "broken");
+        keys.send();
+        assertThat(page.getByText("225,000 won: under way")).isVisible();
+
+        keys.enter(menu(page, "Packing"));
+        keys.type(page.getByLabel("Tracking number"), "6811");
+        keys.type(page.getByLabel("Carrier"), "CJ");
+        keys.enter(button(page, "Ship 1 order"));
+        assertThat(page.getByText("CJ 6811")).isVisible();
+
+        keys.enter(menu(page, "Pick-up"));
+        keys.type(page.getByLabel("The customer's code"), "012345");
+        keys.send();
+        keys.press(page.getByLabel("An identity document"), "Space");
+        keys.enter(button(page, "Mark as picked up"));
+        assertThat(page.getByText("Handed over.")).isVisible();
+
+        keys.enter(menu(page, "Returns"));
+        keys.enter(button(page, "We have it"));
+        keys.press(page.getByLabel("Sell it again"), "Space");
+        keys.enter(dialog(page).locator("button.danger"));
+        assertThat(page.getByText("refunded", exactly())).isVisible();
+
+        keys.enter(menu(page, "Staff"));
+        keys.enter(page.getByText("Invite, or change a role"));
+        keys.type(unfolded(page).getByLabel("Email address"), "jiwoo@example.com");
+        keys.press(page.getByRole(AriaRole.RADIO).first(), "ArrowDown");
+        keys.enter(button(page, "Give role"));
+        assertThat(page.getByText("Done.")).isVisible();
+
+        assertThat(String.join("\n", shop.console.actions))
+                .containsSubsequence(
+                        "quantity=60", "amount=225000", "restock=true", "role=SUPPORT");
+    }
+
+    @Test
+    void enter_in_the_search_for_a_wine_does_not_plan_the_release(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/events");
+        page.getByText("Plan a release").click();
+        Map.of(
+                        "Name",
+                        "Noon",
+                        "Bottles",
+                        "6",
+                        "Opens",
+                        "2099-12-04T14:00",
+                        "Closes",
+                        "2099-12-04T20:00")
+                .forEach((label, value) -> field(page, label).fill(value));
+        assertThat(page.locator("#productId option").nth(1)).isAttached();
+
+        page.getByLabel("Find a wine").fill("Viña Almaviva");
+        page.keyboard().press("Enter");
+
+        assertThat(page.locator("#productId option")).hasCount(1);
+        assertThat(shop.console.actions).isEmpty();
+    }
+
+    private static Locator menu(Page page, String name) {
+        return page.locator("header nav")
+                .getByText(name, new Locator.GetByTextOptions().setExact(true));
+    }
+
+    private static Locator field(Page page, String label) {
+        return page.locator("main form")
+                .getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
+    }
+
+    private static Locator unfolded(Page page) {
+        return page.locator("details[open] form");
+    }
+
+    @Test
+    void new_rows_wait_until_they_are_asked_for(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/dead-letters");
+        var rows = page.locator("tbody tr");
+        assertThat(rows).hasCount(2);
+
+        var letters = shop.console.list("/api/dead-letters");
+        Map<String, Object> another = new HashMap<>(letters.getFirst());
+        another.putAll(Map.of("id", "another", "error", "Out of paper"));
+        letters.addFirst(another);
+        var more = page.getByText("+1");
+
+        assertThat(more).isVisible();
+        assertThat(rows).hasCount(2);
+        more.click();
+        assertThat(rows.first()).containsText("Out of paper");
+    }
+
+    @Test
+    void all_dead_letters_that_match_are_tried_again(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/dead-letters");
+        page.getByLabel("Find").fill("database");
+        assertThat(page).hasURL(Pattern.compile("q=database"));
+        assertThat(page.locator("tbody tr")).hasCount(1);
+
+        button(page, "Try all again").click();
+        page.getByRole(AriaRole.DIALOG).locator("button.danger").click();
+
+        var result = new Locator.FilterOptions().setHasText("1 done, 0 failed, of 1");
+        assertThat(page.getByRole(AriaRole.STATUS).filter(result)).isVisible();
+        assertThat(shop.console.actions).singleElement().asString().endsWith("02/redrive {}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CELLAR, Today Packing Pick-up Returns Stock",
+        "SUPPORT, Today Customers Packing Returns Payments Emails"
+    })
+    void staff_see_the_pages_of_their_role(String role, String menu, Page page) {
+        shop.role = role;
+        logIn(page, address);
+        page.navigate(address + "/console/staff");
+        assertThat(heading(page, "There is no such page")).isVisible();
+
+        for (var name : menu.split(" ", -1)) {
+            link(page, name).first().click();
+            assertThat(heading(page, name).first()).isVisible();
+        }
+
+        assertThat(page.getByRole(AriaRole.NAVIGATION).getByRole(AriaRole.LINK))
+                .hasText(menu.split(" ", -1));
+        page.waitForLoadState(LoadState.NETWORKIDLE);
+    }
+
+    @Test
+    void a_file_of_wines_shows_what_it_changes_before_it_is_imported(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/stock");
+
+        page.getByLabel("Import a file (CSV)")
+                .setInputFiles(
+                        new FilePayload(
+                                "wines.csv",
+                                "text/csv",
+                                "name\n포도주".getBytes(Charset.forName("EUC-KR"))));
+
+        assertThat(page.getByText("Would add 0 and change 1.")).isVisible();
+        assertThat(page.getByText("price: 45000 → 50000")).isVisible();
+        assertThat(shop.console.actions).containsExactly("preview");
+        page.getByRole(
+                        AriaRole.BUTTON,
+                        new Page.GetByRoleOptions().setName("Import").setExact(true))
+                .click();
+        assertThat(page.getByText("0 added, 1 changed.")).isVisible();
+        assertThat(shop.console.actions).containsExactly("preview", "name\n포도주");
+    }
+
+    @Test
+    void a_stuck_order_is_asked_again_paused_and_resumed(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/orders/" + FakeShop.UNPAID);
+        var reason = Map.of("Reason", "coupon-service restarts");
+
+        send(page, "Ask again", "Ask again now", reason);
+        assertThat(page.getByText("Done: Ask again.")).isVisible();
+        send(page, "Pause", "Pause order", reason);
+        assertThat(page.getByText("Done: Pause.")).isVisible();
+        send(page, "Resume", "Resume order", reason);
+        assertThat(page.getByText("Done: Resume.")).isVisible();
+
+        var saga = "/api/sagas/" + FakeShop.UNPAID;
+        assertThat(shop.console.actions)
+                .containsExactly(
+                        saga + "/retry {reason=coupon-service restarts}",
+                        saga + "/pause {reason=coupon-service restarts}",
+                        saga + "/resume {reason=coupon-service restarts}");
+        assertThat(link(page, "Faults")).hasAttribute("href", "http://localhost:8092");
+    }
+
+    @Test
+    void a_photo_takes_the_place_of_the_drawn_bottle_until_it_is_removed(Page page)
+            throws IOException {
+        logIn(page, address);
+        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        var drawn = page.locator(".bottle img").boundingBox();
+        var photo = page.getByAltText("Photo of Almaviva 2020");
+        var file = page.getByLabel("Upload a photo");
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+
+        file.setInputFiles(new FilePayload("a.png", "image/png", "no photo".getBytes(UTF_8)));
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("The shop cannot read this file");
+        file.setInputFiles(new FilePayload("a.webp", "image/webp", WEBP));
+        assertThat(photo).hasAttribute("src", Pattern.compile("/photo/1$"));
+        file.setInputFiles(new FilePayload("b.png", "image/png", largePhoto()));
+        assertThat(photo).hasAttribute("src", Pattern.compile("/photo/2$"));
+
+        assertThat(shop.photos.received)
+                .hasSize(2)
+                .allSatisfy(sent -> assertThat(sent).startsWith(0xFF, 0xD8))
+                .allSatisfy(sent -> assertThat(sent).hasSizeLessThanOrEqualTo(256 * 1024));
+        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        assertThat(photo).not().hasJSProperty("naturalWidth", 0);
+        assertThat(photo.boundingBox()).usingRecursiveComparison().isEqualTo(drawn);
+
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        button(page, "Remove the photo").click();
+        confirm(page);
+        assertThat(photo).isHidden();
+    }
+
+    /// Noise, which hardly gets smaller as a JPEG.
+    private static byte[] largePhoto() throws IOException {
+        var photo = new BufferedImage(1000, 1500, BufferedImage.TYPE_INT_RGB);
+        var random = new Random(1);
+        photo.setRGB(0, 0, 1000, 1500, random.ints(1_500_000).toArray(), 0, 1000);
+        var file = new ByteArrayOutputStream();
+        ImageIO.write(photo, "png", file);
+        return file.toByteArray();
+    }
+
+    @Test
+    void a_wine_taken_off_sale_shows_its_open_orders(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+
+        page.locator("summary:text('Take off sale')").click();
+        button(page, "Take off sale").click();
+
+        assertThat(page.locator("a[href='/console/orders/%s']".formatted(FakeShop.UNPAID)))
+                .isVisible();
+    }
+
+    @Test
+    void the_cellar_receives_bottles_and_ships_parcels(Page page) {
+        shop.role = "CELLAR";
+        logIn(page, address);
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        send(
+                page,
+                "Receive bottles",
+                "Add to stock",
+                Map.of("Bottles", "60", "Reference", "delivery note 7"));
+        assertThat(page.getByText("The bottles are in stock.")).isVisible();
+        assertThat(shop.console.actions)
+                .containsExactly(
+                        "/api/products/%s/receipts {quantity=60, reference=delivery note 7}"
+                                .formatted(FakeShop.ALMAVIVA));
+        page.navigate(address + "/console/packing");
+
+        page.getByLabel("Tracking number").fill("6811");
+        page.getByLabel("Carrier").fill("CJ");
+        button(page, "Ship 1 order").click();
+
+        assertThat(page.getByText("CJ 6811")).isVisible();
+        assertThat(shop.orders.get("PREPARING")).containsEntry("status", "SHIPPING");
+    }
+
+    @Test
+    void a_correction_that_was_saved_is_not_sent_again_by_another_click(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        page.getByText("Correct the").click();
+        var form = page.locator("details[open] form");
+        form.getByLabel("Bottles").fill("-2");
+        form.getByLabel("Reason").fill("broken");
+
+        form.getByRole(AriaRole.BUTTON).click();
+
+        assertThat(form.getByText("Saved.")).isVisible();
+        assertThat(form.getByLabel("Bottles")).isEmpty();
+        assertThat(form.getByLabel("Reason")).isEmpty();
+    }
+
+    @Test
+    void support_refunds_one_bottle_of_two(Page page) {
+        shop.role = "SUPPORT";
+        logIn(page, address);
+        page.setViewportSize(390, 800);
+        page.navigate(address + "/console/orders/PREPARING");
+
+        page.getByText("Refund", exactly()).click();
+        page.getByLabel("Bottles of Almaviva, of 2").fill("1");
+        assertThat(page.getByText("The customer gets 225,000 won")).isVisible();
+        button(page, "All bottles").click();
+        assertThat(page.getByText("The order ends")).isVisible();
+        page.getByLabel("Bottles of Almaviva, of 2").fill("1");
+        send(page, "Refund", "Refund 225,000 won", Map.of("Reason", "broken"));
+
+        assertThat(page.getByText("225,000 won: under way")).isVisible();
+        assertThat(heading(page, "Refunds")).isVisible();
+        assertThat(shop.console.actions).hasSize(1);
+        assertThat(shop.console.actions.getFirst())
+                .startsWith("/api/orders/PREPARING/refunds")
+                .contains("quantity=1", "amount=225000", "reason=broken", "restock=true");
+    }
+
+    @Test
+    void the_last_administrator_stays(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/staff");
+
+        button(page, "Remove").first().click();
+        dialog(page).locator("button.danger").click();
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("You are the last administrator");
+        page.keyboard().press("Escape");
+        button(page, "Remove").last().click();
+        confirm(page);
+        assertThat(button(page, "Remove")).hasCount(1);
+        page.getByText("Invite, or change a role").click();
+        page.getByText("Support", exactly()).click();
+        send(page, "", "Give role", Map.of("Email address", "jiwoo@example.com"));
+
+        assertThat(page.getByText("Done.")).isVisible();
+        assertThat(shop.console.actions.getLast())
+                .startsWith("/api/staff {")
+                .contains("email=jiwoo@example.com", "role=SUPPORT");
+    }
+
+    @Test
+    void a_release_is_planned_changed_run_and_closed(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/events");
+        assertThat(page.locator("#productId option").first()).isAttached();
+        send(
+                page,
+                "Plan a release",
+                "Plan release",
+                Map.of(
+                        "Name", "Noon",
+                        "Bottles", "60",
+                        "Opens", "2099-12-04T14:00",
+                        "Closes", "2099-12-04T20:00"));
+        assertThat(page).hasURL(address + "/console/events/before");
+        send(page, "Change the release", "Save", Map.of("Bottles", "48"));
+        assertThat(page.getByText("Saved.")).isVisible();
+
+        button(page, "Open now").click();
+        assertThat(page.getByText("Set aside, not paid yet")).isVisible();
+        button(page, "Pause").click();
+        confirm(page);
+        button(page, "Resume").click();
+        button(page, "Close").click();
+        confirm(page);
+
+        assertThat(button(page, "Close")).isHidden();
+        assertThat(shop.console.actions.getFirst()).contains("startsAt=2099-12-04T05:00:00.000Z");
+        assertThat(shop.console.actions.subList(1, 6))
+                .containsExactly(
+                        "/api/events/before {quantity=48}",
+                        "/api/events/before/open {}",
+                        "/api/events/before/pause {}",
+                        "/api/events/before/resume {}",
+                        "/api/events/before/close {}");
+    }
+
+    @Test
+    void a_release_gets_its_missing_bottles_and_an_open_one_more(Page page) {
+        logIn(page, address);
+        shop.releases
+                .events
+                .get("before")
+                .putAll(Map.of("missing", 6, "productId", FakeShop.ALMAVIVA));
+        page.navigate(address + "/console/events/before");
+        assertThat(page.getByText("6 bottles missing.")).isVisible();
+
+        send(
+                page,
+                "A delivery for this release",
+                "Add to stock",
+                Map.of("Delivered", "6", "Reference", "pallet"));
+        assertThat(page.getByText("The bottles are in stock.")).isVisible();
+        page.navigate(address + "/console/events/open");
+        page.getByText("Change the release").click();
+        page.getByLabel("Time to pay after waiting").selectOption("PT30M");
+        send(page, "Change the release", "Save", Map.of("Bottles", "72"));
+
+        assertThat(page.getByText("Saved.")).isVisible();
+        assertThat(shop.console.actions.getFirst()).contains("/receipts", "eventId=before");
+        assertThat(shop.console.actions.getLast())
+                .isEqualTo("/api/events/open {quantity=72, paymentWindow=PT30M}");
+    }
+
+    @Test
+    void a_release_is_called_off_with_the_merchants_words(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/events/open");
+
+        button(page, "Call off").click();
+        dialog(page).getByLabel("Your words to the customers").fill("Corked.");
+        confirm(page);
+
+        assertThat(page.getByText("17 orders cancelled, 24 customers told.")).isVisible();
+        assertThat(shop.console.actions)
+                .containsExactly("/api/events/open/cancellation {message=Corked.}");
+    }
+
+    @Test
+    void a_wish_for_more_is_granted_in_part(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/events/closed");
+
+        button(page, "Grant").click();
+        assertThat(dialog(page).getByLabel("Bottles")).hasValue("3");
+        dialog(page).getByLabel("Bottles").fill("2");
+        confirm(page);
+
+        assertThat(link(page, "7F50 D1A6")).isVisible();
+        assertThat(shop.console.actions)
+                .containsExactly("/api/events/closed/wishes/w1/grant {quantity=2}");
+    }
+
+    @Test
+    void a_campaign_starts_and_another_is_closed_and_its_coupons_end(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/coupons");
+        page.getByText("New campaign", exactly()).click();
+        page.getByText("Percent", exactly()).click();
+        send(
+                page,
+                "",
+                "Start campaign",
+                Map.of(
+                        "Name", "New year",
+                        "How much", "10",
+                        "Coupons", "500",
+                        "Valid until", "2099-12-31T23:59"));
+        assertThat(page.getByText("Saved.")).isVisible();
+        button(page, "Issue more").first().click();
+        dialog(page).getByLabel("Coupons").fill("100");
+        confirm(page);
+        button(page, "Close").first().click();
+        assertThat(dialog(page)).containsText("12 are left");
+        dialog(page).getByText("Also end the unused ones").click();
+        dialog(page).getByLabel("Reason").fill("100 % by mistake");
+        confirm(page);
+
+        assertThat(page.getByText("closed", exactly())).isVisible();
+        assertThat(shop.console.actions)
+                .containsExactly(
+                        "/api/coupon-campaigns {name=New year, discount={type=PERCENT, value=10},"
+                                + " quantity=500, minimumSubtotal=0,"
+                                + " validUntil=2099-12-31T14:59:00.000Z}",
+                        "/api/coupon-campaigns/c1/issues {quantity=100}",
+                        "/api/coupon-campaigns/c1/close {reason=100 % by mistake, revoke=true}");
+    }
+
+    @Test
+    void a_mail_is_read_and_sent_again(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/mails");
+        page.getByText("Your order 7F50 D1A6").click();
+        assertThat(page.getByText("Please pay by 14:09.")).isVisible();
+        button(page, "Send again").first().click();
+        button(page, "Send there again").click();
+        dialog(page).getByLabel("Reason").fill("it works again");
+        confirm(page);
+
+        assertThat(page.getByText("lifted", exactly())).isVisible();
+        assertThat(shop.console.actions).hasSize(2);
+        page.navigate(address + "/console/audit");
+        button(page, "Check now").click();
+        assertThat(page.getByText("1,203 in the ledger")).isVisible();
+    }
+
+    /// Opens a form by its title, fills it in and sends it.
+    private static void send(Page page, String title, String button, Map<String, String> fields) {
+        if (button(page, button).isHidden()) {
+            page.getByText(title, exactly()).click();
+        }
+        var form =
+                page.locator("form")
+                        .filter(new Locator.FilterOptions().setHas(button(page, button)));
+        fields.forEach((label, value) ->
+                form.getByLabel(label, new Locator.GetByLabelOptions().setExact(true)).fill(value));
+        button(page, button).click();
+    }
+
+    private static void confirm(Page page) {
+        dialog(page).locator("button.danger").click();
+        assertThat(dialog(page)).isHidden();
+    }
+
+    private static Locator dialog(Page page) {
+        return page.getByRole(AriaRole.DIALOG);
+    }
+
+    private static Page.GetByTextOptions exactly() {
+        return new Page.GetByTextOptions().setExact(true);
+    }
+}

@@ -1,0 +1,318 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.StorefrontIT.button;
+import static com.winemall.pages.StorefrontIT.heading;
+import static com.winemall.pages.StorefrontIT.link;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.SelectOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/// The address of an order, its parcels, and what its customer does afterwards.
+@ShopTest
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class DeliveryPagesIT {
+
+    private static final Map<String, Object> HOME =
+            FakeDeliveries.address("Kim Seoyeon", "1 Home-ro");
+    private static final Map<String, Object> OFFICE =
+            FakeDeliveries.address("Lee Jun", "2 Office-ro");
+
+    private final FakeShop shop;
+    private final String address;
+
+    DeliveryPagesIT(FakeShop shop, @LocalServerPort int port) {
+        this.shop = shop;
+        this.address = "http://localhost:" + port;
+    }
+
+    @BeforeEach
+    void open_the_shop() {
+        shop.open();
+        shop.orders
+                .get("PREPARING")
+                .put(
+                        "fulfilment",
+                        Map.of("type", "DELIVERY", "address", HOME, "note", "Ring twice"));
+        shop.orders
+                .get("SHIPPING")
+                .put("shipment", FakeDeliveries.shipment("CJ", List.of("6811", "6812")));
+    }
+
+    @Test
+    void the_last_address_is_filled_in_and_an_earlier_one_is_chosen_or_removed(Page page) {
+        remember();
+        checkOut(page);
+        assertThat(field(page, "Address")).hasValue("1 Home-ro");
+        assertThat(field(page, "Note to the courier (optional)")).hasValue("Ring twice");
+
+        button(page, "Remove this address from the list").click();
+        assertThat(field(page, "Address")).isEmpty();
+        assertThat(shop.deliveries.earlier).hasSize(1);
+        field(page, "Earlier addresses")
+                .selectOption(new SelectOption().setLabel("Lee Jun, 2 Office-ro, 30128"));
+        assertThat(field(page, "Address")).hasValue("2 Office-ro");
+        field(page, "Note to the courier (optional)").fill("Second floor");
+
+        assertThat(order(page)).contains("2 Office-ro", "Lee Jun", "note=Second floor");
+        assertThat(page.getByText("Note to the courier: Second floor")).isVisible();
+    }
+
+    @Test
+    void at_home_the_address_is_searched_for_and_no_country_is_asked(Page page) {
+        checkOut(page);
+        field(page, "Name").fill("Kim");
+        field(page, "Phone").fill("010");
+        assertThat(field(page, "Country")).hasCount(0);
+
+        search(page, "서울");
+        assertThat(page.getByText("Please type a road with its number")).isVisible();
+        search(page, "while it is down");
+        assertThat(page.getByText("The search does not answer")).isVisible();
+        search(page, "세종대로 110");
+        page.getByText("110 Sejong-daero, Jung-gu").click();
+
+        assertThat(field(page, "Apartment, floor (optional)")).isFocused();
+        assertThat(order(page)).contains("postalCode=04524", "세종대로 110", "country=KR");
+    }
+
+    @Test
+    void no_post_code_is_asked_where_there_is_none(Page page) {
+        checkOut(page);
+        field(page, "Name").fill("Chan");
+        field(page, "Phone").fill("852");
+        field(page, "Postal code").fill("04524");
+        field(page, "Address").fill("1 Queen's Road");
+
+        button(page, "Send it to another country").click();
+        field(page, "Country").selectOption("HK");
+
+        assertThat(field(page, "Postal code")).hasCount(0);
+        assertThat(field(page, "Find your address")).hasCount(0);
+        assertThat(order(page)).contains("country=HK").doesNotContain("04524");
+        assertThat(page.getByText("1 Queen's Road, Hong Kong")).isVisible();
+    }
+
+    @Test
+    void the_customer_changes_the_address_until_the_order_is_packed(Page page) {
+        open(page, "/orders/PREPARING");
+        page.getByText("Change the address").click();
+        field(page, "Address").fill("3 New-ro");
+        button(page, "Save the address").click();
+        assertThat(page.getByText("3 New-ro, 30128")).isVisible();
+
+        shop.orders.get("PREPARING").put("packedAt", "2026-01-01T00:00:00Z");
+        button(page, "Save the address").click();
+        assertThat(page.getByText("This order is packed already")).isVisible();
+        page.reload();
+
+        assertThat(page.getByText("Your order is packed")).isVisible();
+        assertThat(page.getByText("Change the address")).hasCount(0);
+    }
+
+    @Test
+    void each_parcel_is_tracked_and_wine_is_given_back_before_it_counts_as_delivered(Page page) {
+        open(page, "/orders/SHIPPING");
+        assertThat(link(page, "Track the parcel")).hasCount(2);
+        assertThat(link(page, "Track the parcel").last())
+                .hasAttribute("href", "https://carrier.test/6812");
+
+        button(page, "Give it back").click();
+        page.locator("dialog[open] button.danger").click();
+
+        assertThat(page.getByText("We are waiting for 2 bottles")).isVisible();
+    }
+
+    @Test
+    void a_refunded_order_is_not_on_its_way(Page page) {
+        shop.orders.get("SHIPPING").put("refunded", true);
+
+        open(page, "/orders/SHIPPING");
+        assertThat(heading(page, "This order is refunded")).isVisible();
+        assertThat(page.locator("main"))
+                .not()
+                .containsText(Pattern.compile("on its way|to your door"));
+        page.navigate(address + "/orders");
+        assertThat(page.getByText("Refunded")).isVisible();
+        assertThat(page.getByText("On its way")).hasCount(0);
+
+        shop.role = "SUPPORT";
+        page.navigate(address + "/console/orders/SHIPPING");
+        assertThat(page.locator("h1")).containsText("refunded");
+    }
+
+    @Test
+    void a_refund_changes_nothing_that_the_timeline_has_told(Page page) {
+        var order = shop.orders.get("PREPARING");
+        shop.timelines
+                .get("PREPARING")
+                .add(
+                        Map.of(
+                                "at",
+                                "2026-01-01T00:00:00Z",
+                                "step",
+                                "PAYMENT",
+                                "outcome",
+                                "ENDED",
+                                "detail",
+                                "",
+                                "amount",
+                                10_000));
+        order.putAll(Map.of("discount", 60_000L, "total", 440_000L));
+        shop.change(order, "CANCELLED", "OPERATOR");
+
+        open(page, "/orders/PREPARING");
+
+        assertThat(page.locator(".timeline"))
+                .containsText(
+                        Pattern.compile(
+                                "takes 50,000 won off.*Pay 450,000.*You paid 450,000.*refunded 10,000.*refunded 440,000"));
+    }
+
+    @Test
+    void an_order_is_repeated_as_far_as_its_wine_is_in_stock(Page page) {
+        shop.wines.get(FakeShop.ALMAVIVA).put("available", 1);
+        open(page, "/orders/DELIVERED");
+        button(page, "Order again").click();
+        assertThat(page.getByText(Pattern.compile("Not available as you ordered it: Almaviva 20")))
+                .isVisible();
+        link(page, "What we have is in your basket").click();
+        assertThat(button(page, "Order for 250,000 won")).isVisible();
+
+        shop.wines.get(FakeShop.ALMAVIVA).put("available", 9);
+        // The gateway shares a wine between pages for a second.
+        var stock = "async (id) => (await (await fetch(`/api/products/${id}`)).json()).available";
+        page.waitForCondition(() -> page.evaluate(stock, FakeShop.ALMAVIVA).equals(9));
+        page.navigate(address + "/orders");
+        button(page, "Order again").click();
+
+        assertThat(button(page, "Order for 500,000 won")).isVisible();
+    }
+
+    @Test
+    void the_cellar_packs_an_order_and_ships_it_in_two_parcels(Page page) {
+        shop.role = "CELLAR";
+        open(page, "/console/packing");
+        assertThat(page.getByText("Note to the courier: Ring twice")).isVisible();
+        button(page, "Mark as packed").click();
+        assertThat(page.locator("td .badge:text-is('packed')")).isVisible();
+
+        page.getByLabel("Tracking number").fill("7001");
+        button(page, "Another parcel").click();
+        assertThat(page.getByLabel("Tracking number 2")).isFocused();
+        page.keyboard().type("7002");
+        page.getByLabel("Carrier").fill("CJ");
+        button(page, "Ship 1 order").click();
+        assertThat(page.getByText("CJ 7001, 7002")).isVisible();
+
+        page.navigate(address + "/console/orders/PREPARING");
+        page.getByText("Add a parcel, or correct a number").click();
+        assertThat(field(page, "Numbers of further parcels")).hasValue("7002");
+        field(page, "Numbers of further parcels").fill("7002\n7003\n");
+        button(page, "Save and email the customer").click();
+        assertThat(link(page, "Track the parcel")).hasCount(3);
+        assertThat(shop.refused).isEmpty();
+    }
+
+    @Test
+    void an_order_that_was_cancelled_meanwhile_is_named_and_the_others_are_shipped(Page page) {
+        shop.role = "CELLAR";
+        var another = new ConcurrentHashMap<>(shop.orders.get("PREPARING"));
+        another.put("id", "ANOTHER");
+        shop.orders.put("ANOTHER", another);
+        open(page, "/console/packing");
+        page.getByLabel("Tracking number").first().fill("7001");
+        page.getByLabel("Tracking number").last().fill("7002");
+        page.getByLabel("Carrier").fill("CJ");
+        var first = page.locator("tbody a").first().getAttribute("href");
+        shop.orders.get(first.replace("/console/orders/", "")).put("status", "CANCELLED");
+
+        button(page, "Ship 2 orders").click();
+
+        assertThat(page.getByText("1 order shipped")).isVisible();
+        assertThat(page.getByText("CJ 7002")).isVisible();
+        assertThat(page.locator(".row:has(> [role=alert]) > a")).hasAttribute("href", first);
+        assertThat(page.getByText("This order was cancelled. Do not send it")).isVisible();
+    }
+
+    @Test
+    void staff_unpack_an_order_to_change_its_address(Page page) {
+        shop.role = "CELLAR";
+        open(page, "/console/packing");
+        button(page, "Mark all as packed").click();
+        page.locator("dialog[open] button.danger").click();
+        assertThat(page.locator("dialog[open]")).hasCount(0);
+        assertThat(shop.orders.get("PREPARING")).containsKey("packedAt");
+
+        page.navigate(address + "/console/orders/PREPARING");
+        page.locator("summary:text-is('Unpack')").click();
+        button(page, "Mark as not packed").click();
+        page.getByText("Change the address").click();
+        field(page, "Address").fill("3 New-ro");
+        button(page, "Save the address").click();
+
+        assertThat(page.getByText("3 New-ro, 30128")).isVisible();
+        assertThat(page.getByText("address changed")).isVisible();
+        assertThat(shop.refused).isEmpty();
+    }
+
+    @Test
+    void the_pages_are_accessible_and_fit_a_phone(Page page) {
+        shop.role = "CELLAR";
+        remember();
+        StorefrontIT.logIn(page, address);
+        var paths =
+                List.of(
+                        "/orders/PREPARING",
+                        "/orders/SHIPPING",
+                        "/console/packing",
+                        "/console/orders/SHIPPING");
+
+        assertThat(Accessibility.faults(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();
+    }
+
+    private void remember() {
+        shop.deliveries.earlier.add(Map.of("id", "a1", "address", HOME, "note", "Ring twice"));
+        shop.deliveries.earlier.add(Map.of("id", "a2", "address", OFFICE));
+    }
+
+    private void open(Page page, String path) {
+        StorefrontIT.logIn(page, address);
+        page.navigate(address + path);
+    }
+
+    private void checkOut(Page page) {
+        open(page, "/products/" + FakeShop.ALMAVIVA);
+        page.getByLabel("How you get it").selectOption("DELIVERY");
+    }
+
+    /// @return the fulfilment that the shop has got
+    private String order(Page page) {
+        button(page, "Order for 250,000 won").click();
+        page.waitForURL(Pattern.compile("/orders/"));
+        var id = page.url().substring(page.url().lastIndexOf('/') + 1);
+        return shop.orders.get(id).get("fulfilment").toString();
+    }
+
+    private static void search(Page page, String words) {
+        field(page, "Find your address").fill(words);
+        field(page, "Find your address").press("Enter");
+    }
+
+    private static Locator field(Page page, String label) {
+        return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
+    }
+}

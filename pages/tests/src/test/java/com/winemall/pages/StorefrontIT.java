@@ -1,0 +1,691 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.WebSocketRoute;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.SameSiteAttribute;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/// The storefront in a real browser.
+@ShopTest
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class StorefrontIT {
+
+    private static final List<String> PAGES =
+            List.of(
+                    "/",
+                    "/products/" + FakeShop.ALMAVIVA,
+                    "/products/" + FakeShop.SOLD_OUT,
+                    "/basket",
+                    "/events",
+                    "/events/before",
+                    "/events/open",
+                    "/events/sold-out",
+                    "/events/closed",
+                    "/first-come",
+                    "/terms",
+                    "/privacy?version=template",
+                    "/orders",
+                    "/orders/" + FakeShop.UNPAID,
+                    "/orders/PREPARING",
+                    "/orders/READY",
+                    "/pay/" + FakeShop.UNPAID,
+                    "/coupons",
+                    "/notices",
+                    "/account",
+                    "/login",
+                    "/login/kakao",
+                    "/join",
+                    "/forgot",
+                    "/confirm?token=x",
+                    "/staff-invitation?token=x",
+                    "/adult-check",
+                    "/no/such/page");
+
+    private final FakeShop shop;
+    private final String address;
+
+    StorefrontIT(FakeShop shop, @LocalServerPort int port) {
+        this.shop = shop;
+        // Not 127.0.0.1, where the cookies of other tests' shops are.
+        this.address = "http://localhost:" + port;
+    }
+
+    @BeforeEach
+    void open_the_shop() {
+        shop.open();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ko, LIGHT", "en, DARK"})
+    void every_page_is_accessible_and_fits_a_phone(String language, ColorScheme scheme, Page page) {
+        logIn(page);
+
+        var faults = Accessibility.faults(page, address, PAGES, language, scheme);
+
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    @Tag("smoke")
+    void a_wine_is_found_ordered_and_paid_with_the_keyboard_alone(Page page) {
+        page.navigate(address);
+        page.getByLabel("Search").focus();
+        page.keyboard().type("almaviva");
+        press(link(page, "Almaviva 2020"), "Enter");
+        press(button(page, "One more"), "Enter");
+        press(button(page, "Order for 500,000 won"), "Enter");
+
+        page.getByLabel("Email address").focus();
+        page.keyboard().type("kim@example.com");
+        page.keyboard().press("Tab");
+        page.keyboard().type(FakeShop.PASSWORD);
+        page.keyboard().press("Enter");
+        press(button(page, "Order for 450,000 won"), "Enter");
+        assertThat(heading(page, "2 bottles are set aside for you")).isVisible();
+        openPortOneWindows(page);
+        press(button(page, "Pay 450,000 won"), "Enter");
+        page.getByLabel("Mobile number").focus();
+        page.keyboard().type("010-1234-5678");
+        page.keyboard().press("Enter");
+
+        assertThat(heading(page, "Paid. The shop is getting your wine ready")).isVisible();
+        assertThat(page.getByText("You paid 450,000 won.")).isVisible();
+        assertThat(page.getByText("Basket")).isHidden();
+    }
+
+    @Test
+    @Tag("smoke")
+    void a_double_click_and_a_lost_answer_order_once(Page page) {
+        logIn(page);
+        int before = shop.orders.size();
+        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        shop.answersLost.set(1);
+
+        button(page, "Order for 250,000 won").dblclick();
+
+        assertThat(heading(page, "1 bottle is set aside for you")).isVisible();
+        assertThat(shop.orders).hasSize(before + 1);
+    }
+
+    @Test
+    void an_order_that_ended_with_all_its_bottles_refunded_has_a_page(Page page) {
+        logIn(page);
+        shop.orders.get("CANCELLED").put("lines", List.of());
+
+        page.navigate(address + "/orders/CANCELLED");
+
+        assertThat(heading(page, "Order cancelled")).isVisible();
+    }
+
+    @Test
+    @Tag("smoke")
+    void a_reload_while_paying_pays_once(Page page) {
+        logIn(page);
+        page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_slow");
+        assertThat(heading(page, "Taking your payment")).isVisible();
+
+        page.reload();
+
+        assertThat(heading(page, "Paid. The shop is getting your wine ready")).isVisible();
+        assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
+        assertThat(page.getByText("You paid 450,000 won.")).hasCount(1);
+    }
+
+    @Test
+    void a_declined_card_costs_nothing_and_another_one_can_be_tried(Page page) {
+        logIn(page);
+
+        page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_declined");
+
+        assertThat(heading(page, "Your card was declined. Your bottles are still set aside"))
+                .isVisible();
+        assertThat(page.getByText("You have not been charged.")).isVisible();
+        assertThat(button(page, "Pay 450,000 won")).isVisible();
+    }
+
+    @Test
+    void a_payment_that_was_confirmed_before_the_browser_came_back_is_shown_as_paid(Page page) {
+        logIn(page);
+
+        page.navigate(
+                address + "/orders/" + FakeShop.UNPAID + "?paymentKey=pay_reported&amount=450000");
+
+        assertThat(heading(page, "Paid. The shop is getting your wine ready")).isVisible();
+        assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
+        assertThat(page.getByRole(AriaRole.ALERT)).isHidden();
+    }
+
+    @Test
+    void a_price_that_has_risen_since_the_order_is_told(Page page) {
+        logIn(page);
+        var line =
+                Map.of(
+                        "productId",
+                        FakeShop.ALMAVIVA,
+                        "unitPrice",
+                        250_000,
+                        "quantity",
+                        2,
+                        "amount",
+                        500_000,
+                        "discount",
+                        0,
+                        "shownPrice",
+                        240_000);
+        shop.orders.get(FakeShop.UNPAID).put("lines", List.of(line));
+
+        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+
+        assertThat(page.getByText("The price has risen since you ordered. It was 240,000 won."))
+                .isVisible();
+    }
+
+    @Test
+    void more_time_to_pay_is_offered_before_the_time_is_over(Page page) {
+        logIn(page);
+        var order = shop.orders.get(FakeShop.UNPAID);
+        order.put("paymentDueAt", Instant.now().plusSeconds(50).toString());
+        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+        assertThat(heading(page, "Less than a minute left")).isVisible();
+
+        press(button(page, "I need more time"), "Enter");
+
+        assertThat(heading(page, "2 bottles are set aside for you")).isVisible();
+        assertThat(button(page, "I need more time")).isHidden();
+        assertThat(page.getByText("Pay 450,000 won by")).hasCount(1);
+    }
+
+    @Test
+    void a_long_time_to_pay_is_shown_in_words_and_with_its_day(Page page) {
+        logIn(page);
+        var due = Instant.now().plus(Duration.ofMinutes(30 * 60 + 30));
+        shop.orders.get(FakeShop.UNPAID).put("paymentDueAt", due.toString());
+
+        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+
+        assertThat(page.getByText("You have 30 hours left."))
+                .containsText(Pattern.compile("Pay by \\w+day,? \\d+ \\w+ \\d\\d:\\d\\d"));
+    }
+
+    @Test
+    void a_wine_whose_bottles_are_in_a_release_leads_there(Page page) {
+        var wine = shop.wines.get(FakeShop.ALMAVIVA);
+        wine.put("available", 0);
+        shop.releases.events.clear();
+        shop.releases.add("soon", wine, Duration.ofDays(1));
+        // For pages, the gateway keeps the list of an earlier test for a second.
+        var asPage = RequestOptions.create().setHeader("Sec-Fetch-Site", "same-origin");
+        await().pollInSameThread()
+                .until(() ->
+                        page.request()
+                                .get(address + "/api/events", asPage)
+                                .text()
+                                .contains("soon"));
+
+        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+
+        assertThat(page.getByText("We sell this wine in a release").getByRole(AriaRole.LINK))
+                .hasAttribute("href", "/events/soon");
+    }
+
+    @Test
+    void an_order_changes_without_a_reload(Page page) {
+        logIn(page);
+        page.navigate(address + "/orders/RESERVED");
+        assertThat(page.getByText("3rd")).isVisible();
+
+        await().until(() -> shop.isListenedTo());
+        shop.change(shop.orders.get("RESERVED"), "NOTPAYED", null);
+
+        assertThat(heading(page, "2 bottles are set aside for you")).isVisible();
+    }
+
+    @Test
+    void the_clock_is_the_servers(Page page) {
+        page.addInitScript("const now = Date.now; Date.now = () => now() + 300_000;");
+        logIn(page);
+
+        page.navigate(address + "/orders/" + FakeShop.UNPAID);
+
+        assertThat(page.getByRole(AriaRole.TIMER)).hasText(Pattern.compile("04:\\d\\d"));
+    }
+
+    @Test
+    void a_page_that_was_opened_early_enables_its_button_at_the_start(Page page) {
+        logIn(page);
+        shop.releases.add("soon", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofSeconds(15));
+        page.navigate(address + "/events/soon");
+        assertThat(button(page, "Opens at")).hasAttribute("aria-disabled", "true");
+
+        button(page, "Order one bottle").click();
+
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(shop.releases.requests).hasValueLessThan(5);
+        page.reload();
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+    }
+
+    @Test
+    void a_customer_enters_a_lottery_and_gets_its_result_without_another_click(Page page) {
+        logIn(page);
+        shop.releases
+                .add("drawn", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofSeconds(10))
+                .put("safeguards", Map.of("lotteryWindow", "PT2M", "boughtBefore", true));
+        page.navigate(address + "/events/drawn");
+        assertThat(page.getByText("Only for customers who have bought from us before."))
+                .isVisible();
+
+        button(page, "Enter the draw").click();
+
+        assertThat(heading(page, "You are in the draw")).isVisible();
+        page.reload();
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+    }
+
+    @Test
+    void a_connected_page_follows_a_release_and_wins_without_a_request(Page page) {
+        logIn(page);
+        page.navigate("about:blank");
+        await().until(() -> !shop.isListenedTo());
+        List<String> requests = new CopyOnWriteArrayList<>();
+        page.onRequest(request -> requests.add(request.url()));
+        page.navigate(address + "/events/open");
+        page.waitForCondition(shop::isListenedTo);
+
+        shop.releases.events.get("open").put("remaining", 12);
+        assertThat(page.locator(".stock b")).hasText("12");
+        button(page, "Order one bottle").click();
+
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(requests)
+                .noneMatch(url -> url.contains("/api/") && !url.contains("/api/addresses"));
+    }
+
+    @Test
+    void a_page_that_cannot_connect_polls_obeys_retry_after_and_enters_with_a_request(Page page) {
+        logIn(page);
+        page.routeWebSocket("**/live", WebSocketRoute::close);
+        List<Instant> polls = new CopyOnWriteArrayList<>();
+        page.route(
+                "**/api/events/open",
+                route -> {
+                    polls.add(Instant.now());
+                    assertThat(route.request().headers()).containsEntry("priority", "u=7");
+                    if (polls.size() == 1) {
+                        route.fulfill(
+                                new Route.FulfillOptions()
+                                        .setStatus(503)
+                                        .setHeaders(Map.of("Retry-After", "3")));
+                    } else {
+                        route.resume();
+                    }
+                });
+        page.navigate(address + "/events/open");
+
+        shop.releases.events.get("open").put("remaining", 12);
+        assertThat(page.locator(".stock b")).hasText("12");
+        page.unroute("**/api/events/open");
+        button(page, "Order one bottle").click();
+
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+        assertThat(Duration.between(polls.get(0), polls.get(1)))
+                .isGreaterThan(Duration.ofSeconds(3));
+    }
+
+    @Test
+    void a_release_that_was_called_off_shows_the_merchants_words(Page page) {
+        shop.releases.events.get("open").putAll(Map.of("status", "CLOSED", "calledOff", "Corked."));
+
+        page.navigate(address + "/events/open");
+
+        assertThat(heading(page, "This release has been called off")).isVisible();
+        assertThat(page.getByText("Corked.")).isVisible();
+    }
+
+    @Test
+    void a_customer_wishes_for_more_bottles_and_takes_the_wish_back(Page page) {
+        logIn(page);
+        page.navigate(address + "/events/open");
+        button(page, "Order one bottle").click();
+
+        page.getByText("Would you like more bottles?").click();
+        page.getByLabel("Bottles more").fill("3");
+        button(page, "Send the wish").click();
+
+        assertThat(page.getByText("You would like 3 bottles more.")).isVisible();
+        assertThat(shop.releases.wishes).containsEntry("open", 3);
+        button(page, "Take the wish back").click();
+        assertThat(page.getByText("Would you like more bottles?")).isVisible();
+    }
+
+    @Test
+    void a_release_counts_down_to_the_opening_of_the_customers_own_tier(Page page) {
+        logIn(page);
+        var event =
+                shop.releases.add("vip", shop.wines.get(FakeShop.ALMAVIVA), Duration.ofMinutes(-1));
+        event.put(
+                "tiers",
+                List.of(
+                        Map.of("grade", "VIP", "opensAt", event.get("startsAt"), "quantity", 10),
+                        Map.of("opensAt", Instant.now().plusSeconds(300).toString())));
+
+        page.navigate(address + "/events/vip");
+
+        assertThat(page.getByRole(AriaRole.TIMER)).hasText(Pattern.compile("04:\\d\\d"));
+        assertThat(button(page, "Opens at")).hasAttribute("aria-disabled", "true");
+        assertThat(page.getByText("VIP customers from")).isVisible();
+    }
+
+    @Test
+    void the_waiting_room_admits_without_a_click(Page page) {
+        logIn(page);
+        shop.releases.waitingRoom.set(1);
+        page.navigate(address + "/events/open");
+
+        button(page, "Order one bottle").click();
+
+        assertThat(page.getByText("312th")).isVisible();
+        assertThat(heading(page, "You came 17th. One bottle is set aside for you")).isVisible();
+    }
+
+    @Test
+    void the_position_in_the_queue_is_updated(Page page) {
+        logIn(page);
+        page.navigate(address + "/events/sold-out");
+        button(page, "Join the line as 31st").click();
+        assertThat(page.getByText("7th")).isVisible();
+
+        await().until(() -> shop.isListenedTo());
+        shop.say(Map.of("type", "queue", "id", "sold-out", "status", "WAITING", "position", 3));
+
+        assertThat(page.getByText("3rd")).isVisible();
+    }
+
+    @Test
+    void a_page_that_was_offline_shows_the_present_position(Page page) {
+        logIn(page);
+        page.navigate(address + "/events/sold-out");
+        button(page, "Join the line as 31st").click();
+        assertThat(page.getByText("7th")).isVisible();
+        page.context().setOffline(true);
+        shop.releases.entries.put("sold-out", Map.of("outcome", "WAITING", "position", 2));
+
+        page.context().setOffline(false);
+
+        assertThat(page.getByText("2nd")).isVisible();
+    }
+
+    @Test
+    void a_customer_can_leave_the_queue(Page page) {
+        logIn(page);
+        page.navigate(address + "/events/sold-out");
+        button(page, "Join the line as 31st").click();
+
+        button(page, "Leave the line").click();
+        button(page, "Stay in line").click();
+        assertThat(page.getByText("7th")).isVisible();
+        button(page, "Leave the line").click();
+        button(page, "Leave the line").last().click();
+
+        assertThat(button(page, "Join the line as 31st")).isVisible();
+        assertThat(shop.releases.entries).doesNotContainKey("sold-out");
+    }
+
+    @Test
+    void a_customer_can_leave_the_queue_for_a_coupon(Page page) {
+        logIn(page);
+        page.navigate(address + "/coupons");
+        button(page, "Get this coupon").click();
+        assertThat(page.getByText("42nd in line")).isVisible();
+
+        button(page, "Leave the line").click();
+        button(page, "Leave the line").last().click();
+
+        assertThat(button(page, "Get this coupon")).isVisible();
+        assertThat(shop.claims).isEmpty();
+    }
+
+    @Test
+    void a_receipt_is_checked_against_the_published_log(Page page) {
+        page.navigate(address + "/events/closed");
+        var receipt = FakeReleases.receipt("closed", 17);
+
+        page.getByLabel("Receipt").fill(receipt);
+        button(page, "Check").click();
+        assertThat(page.getByText("Correct. You came 17th, and no one overtook you.")).isVisible();
+
+        page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 16));
+        button(page, "Check").click();
+        assertThat(page.getByText("The list does not have your place")).isVisible();
+
+        page.getByLabel("Receipt").fill(receipt);
+        button(page, "Check").click();
+        assertThat(page.getByText("Correct.")).isVisible();
+        page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 17, 2));
+        button(page, "Check").click();
+        assertThat(page.getByText("The list does not have your place")).isVisible();
+
+        page.evaluate("localStorage.setItem('lottery:closed', 'what this browser saw earlier')");
+        page.getByLabel("Receipt").fill(receipt);
+        button(page, "Check").click();
+        assertThat(page.getByText("The draw used another secret")).isVisible();
+
+        page.getByLabel("Receipt").fill(receipt.replace(".ey", ".fy"));
+        button(page, "Check").click();
+        assertThat(page.getByText("This is no receipt that we signed.")).isVisible();
+    }
+
+    @Test
+    void tabs_renew_the_login_once(Page page) {
+        logIn(page);
+        var other = page.context().newPage();
+        other.navigate(address);
+        var expired =
+                new Cookie("session", "1").setUrl(address).setSameSite(SameSiteAttribute.STRICT);
+        page.context().addCookies(List.of(expired));
+
+        page.evaluate("document.querySelector('a[href=\"/orders\"]').click()");
+        other.evaluate("document.querySelector('a[href=\"/orders\"]').click()");
+
+        assertThat(heading(page, "Kim Seoyeon")).isVisible();
+        assertThat(heading(other, "Kim Seoyeon")).isVisible();
+        assertThat(shop.refreshes).hasValue(1);
+    }
+
+    @Test
+    void a_member_with_a_second_factor_is_asked_for_the_code(Page page) {
+        shop.code = "123456";
+        page.navigate(address + "/login");
+        page.getByLabel("Email address").fill("kim@example.com");
+        page.getByLabel("Password").fill(FakeShop.PASSWORD);
+        button(page, "Sign in").click();
+
+        page.getByLabel("Code", new Page.GetByLabelOptions().setExact(true)).fill("123456");
+        button(page, "Sign in").click();
+
+        page.waitForURL(address + "/");
+    }
+
+    @Test
+    void a_member_saves_everything_that_the_shop_stores(Page page) throws IOException {
+        logIn(page);
+        page.navigate(address + "/account");
+        page.getByText("Your data").click();
+
+        var file = page.waitForDownload(() -> button(page, "Save the file").click());
+
+        assertThat(Files.readString(file.path()))
+                .contains("seoyeon@example.com", "\"timeline\"", "\"coupons\"", "Thank you");
+    }
+
+    @Test
+    void a_link_cannot_send_a_customer_to_another_site_after_the_login(Page page) {
+        page.navigate(address + "/login?then=/.//evil.test");
+        page.getByLabel("Email address").fill("kim@example.com");
+        page.getByLabel("Password").fill(FakeShop.PASSWORD);
+
+        button(page, "Sign in").click();
+
+        assertThat(heading(page, "There is no such page")).isVisible();
+        assertThat(page).hasURL(address + "//evil.test");
+    }
+
+    @Test
+    void scripts_can_read_no_token(Page page) {
+        logIn(page);
+
+        assertThat(page.evaluate("document.cookie").toString()).matches("session=\\d+");
+        assertThat(page.context().cookies())
+                .extracting(cookie -> cookie.name)
+                .contains("access", "refresh");
+    }
+
+    @Test
+    void names_are_never_interpreted_as_html(Page page) {
+        var name = "<img src=x onerror=alert(1)><script>alert(2)</script>";
+        shop.wines.get(FakeShop.ALMAVIVA).put("name", name);
+
+        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+
+        assertThat(heading(page, name + " 2020")).isVisible();
+    }
+
+    @Test
+    void a_member_who_wants_to_leave_sees_what_is_still_to_come(Page page) {
+        logIn(page);
+        page.navigate(address + "/account");
+
+        page.getByText("Delete account").first().click();
+
+        assertThat(page.locator("form a[href='/orders/PREPARING']")).isVisible();
+        assertThat(page.locator("form a[href='/orders/" + FakeShop.UNPAID + "']")).hasCount(0);
+    }
+
+    @Test
+    void a_wine_that_was_taken_off_sale_offers_neither_order_nor_queue(Page page) {
+        shop.wines.get(FakeShop.ALMAVIVA).putAll(Map.of("forSale", false, "available", 0));
+
+        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+
+        assertThat(page.getByText("This wine is not for sale at the moment.")).isVisible();
+        assertThat(button(page, "Add to basket")).isHidden();
+        assertThat(button(page, "Join the line")).isHidden();
+    }
+
+    @Test
+    void the_page_goes_on_by_itself_when_the_connection_is_back(Page page) {
+        page.navigate(address);
+        assertThat(heading(page, "17 wines")).isVisible();
+        page.context().setOffline(true);
+        link(page, "Tignanello 2020").click();
+        assertThat(heading(page, "We cannot be reached right now")).isVisible();
+
+        page.context().setOffline(false);
+
+        assertThat(heading(page, "Tignanello 2020")).isVisible();
+        assertThat(page.getByText("No connection to the shop.")).isHidden();
+    }
+
+    @Test
+    void a_page_that_could_not_be_downloaded_opens_when_the_connection_is_back(Page page) {
+        page.navigate(address);
+        assertThat(heading(page, "17 wines")).isVisible();
+
+        page.context().setOffline(true);
+        link(page, "Sign in").click();
+        assertThat(heading(page, "We cannot be reached right now")).isVisible();
+        page.context().setOffline(false);
+
+        assertThat(heading(page, "Sign in")).isVisible();
+    }
+
+    @Test
+    void the_back_button_finds_the_search_again(Page page) {
+        page.navigate(address);
+        page.getByLabel("Search").fill("riesling");
+        assertThat(page).hasURL(Pattern.compile("q=riesling"));
+        assertThat(heading(page, "1 wine")).isVisible();
+        link(page, "Riesling von der Fels 2022").click();
+        assertThat(heading(page, "Riesling von der Fels 2022")).isFocused();
+
+        page.goBack();
+
+        assertThat(heading(page, "1 wine")).isVisible();
+        assertThat(page.getByLabel("Search")).hasValue("riesling");
+    }
+
+    /// Stands in for PortOne's script. The customer agrees to all at once, and the browser comes
+    /// back.
+    private static void openPortOneWindows(Page page) {
+        var script =
+                """
+                const PortOne = {
+                  requestPayment: async ({ redirectUrl, paymentId, totalAmount, storeId }) => {
+                    if (totalAmount === 450000 && storeId === "store-1")
+                      location.assign(`${redirectUrl}?paymentId=${paymentId}&paymentToken=tok_ok`);
+                  },
+                };\
+                """;
+        page.route(
+                "https://cdn.portone.io/**",
+                route ->
+                        route.fulfill(
+                                new Route.FulfillOptions()
+                                        .setContentType("text/javascript")
+                                        .setBody(script)));
+    }
+
+    private void logIn(Page page) {
+        logIn(page, address);
+    }
+
+    static void logIn(Page page, String address) {
+        page.navigate(address + "/login");
+        page.getByLabel("Email address").fill("kim@example.com");
+        page.getByLabel("Password").fill(FakeShop.PASSWORD);
+        button(page, "Sign in").click();
+        page.waitForURL(address + "/");
+    }
+
+    static void press(Locator locator, String key) {
+        locator.focus();
+        locator.page().keyboard().press(key);
+    }
+
+    static Locator heading(Page page, String name) {
+        return page.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setName(name));
+    }
+
+    static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+    }
+
+    static Locator link(Page page, String name) {
+        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name));
+    }
+}
