@@ -114,7 +114,7 @@ class SourcesTest {
     static Stream<Path> filesOfTexts() throws IOException {
         return Stream.concat(
                 Files.list(Path.of("src/main/web/messages")),
-                Stream.of(Path.of("src/main/web/console/text.ts")));
+                Files.list(Path.of("src/main/web/console/text")));
     }
 
     private static String run(String script, String... arguments)

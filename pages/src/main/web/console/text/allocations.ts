@@ -1,0 +1,170 @@
+import { number } from "../../common/format";
+import type { Allocation, CheckedRow, LoggedAction } from "../api";
+import { s, t } from "./translate";
+
+/** Allocations and their lists. */
+export const allocations = {
+  allocation: {
+    none: t("No allocations yet.", "배정이 없습니다."),
+    plan: t("Plan an allocation", "배정 만들기"),
+    planDetail: t(
+      "You give each customer a number of bottles and some days to decide. Customers can wish for more, and get it from what others do not take. The list of customers comes next; nothing is sent before.",
+      "고객마다 수량과 결정 기간을 정해 드립니다. 고객은 추가 수량을 희망할 수 있고, 다른 고객이 구매하지 않은 수량에서 배정받습니다. 고객 명단은 다음 화면에서 입력하며, 그 전에는 메일이 나가지 않습니다.",
+    ),
+    until: t("Customers decide until", "결정 기한"),
+    start: t("Send the offers at", "안내 메일 발송 시각"),
+    startHint: t("Empty: when you save the list.", "비워 두면 명단을 저장할 때 발송합니다."),
+    nameHint: t(
+      "Shown in the emails. Empty: the wine's name.",
+      "메일에 표시됩니다. 비워 두면 와인 이름을 씁니다.",
+    ),
+    next: t("Next: the list", "다음: 명단 입력"),
+    leftover: t("What is left after the wishes", "희망 수량 배정 후 남는 수량"),
+    leftoverHint: t(
+      "You can change this later, also to a release of this wine.",
+      "나중에 바꿀 수 있으며, 같은 와인의 선착순 판매도 고를 수 있습니다.",
+    ),
+    chooseLeftover: t("Choose where the rest goes", "남는 수량 처리 방법 바꾸기"),
+    wishOrder: t(
+      "Then the wishes get one bottle each in turn, in the order of the list.",
+      "그 뒤 희망 수량을 명단 순서대로 한 병씩 돌아가며 배정합니다.",
+    ),
+    kept: t(
+      "The wishes are served. Give the rest by hand, or choose where it goes.",
+      "희망 수량 배정이 끝났습니다. 남은 수량을 직접 배정하거나 처리 방법을 고르세요.",
+    ),
+    over: t("This allocation is over.", "끝난 배정입니다."),
+    inAll: t("in all", "전체"),
+    list: t("The list", "명단"),
+    noList: t("Waits for the list", "명단 입력 대기"),
+    whoTookWhat: t("Who took what", "고객별 현황"),
+    edit: t("Change the list", "명단 바꾸기"),
+    download: t("Download as CSV", "CSV로 내려받기"),
+    paste: t("Paste from your spreadsheet", "스프레드시트에서 붙여 넣기"),
+    pasteHint: t(
+      "One row for each customer, with the email address and the bottles. With 0 bottles a customer can only wish. Wishes are served from the top.",
+      "고객마다 한 줄에 이메일 주소와 수량을 적습니다. 수량이 0이면 희망 수량만 신청할 수 있습니다. 희망 수량은 위에서부터 배정합니다.",
+    ),
+    upload: t("Or upload a CSV file", "또는 CSV 파일 올리기"),
+    uploadHint: t(
+      "If it has several columns of numbers, name the right one “Bottles”.",
+      "숫자 열이 여러 개이면 해당 열의 제목을 “수량”으로 적으세요.",
+    ),
+    suggest: t("Or start from what customers bought", "또는 구매 이력으로 명단 만들기"),
+    suggestRule: t(
+      "The rule: bottles in proportion to what each customer has paid, less refunds; the best customer first. You can change the result before you save it.",
+      "규칙: 환불을 뺀 결제 금액에 비례해 나누고, 금액이 큰 고객부터 적습니다. 저장하기 전에 고칠 수 있습니다.",
+    ),
+    suggestNow: t("Suggest a list", "명단 제안받기"),
+    suggestedHeader: t("Email\tBottles\tPaid", "이메일\t수량\t결제 금액"),
+    months: t("Months to look back", "집계 기간(개월)"),
+    most: t("At most for one customer", "고객당 최대 수량"),
+    preview: t("The list as it was read", "읽어 들인 명단"),
+    row: t("Row", "행"),
+    save: t("Save the list", "명단 저장"),
+    send: t("Save and send the offers", "저장하고 안내 메일 보내기"),
+    sendDetail: t(
+      "Customers get an email if their number is new or has changed.",
+      "새로 배정되거나 수량이 바뀐 고객에게 메일이 나갑니다.",
+    ),
+    openNow: t("Send the offers now", "지금 안내 메일 보내기"),
+    openTitle: t(
+      "Email all customers on the list now?",
+      "명단의 모든 고객에게 지금 메일을 보낼까요?",
+    ),
+    close: t("End now", "지금 마감"),
+    closeTitle: t("End the time to decide now?", "지금 결정 기간을 마감할까요?"),
+    closeDetail: t(
+      "Customers lose what they have not taken, although they were told a later time. It goes to the wishes.",
+      "안내한 기한 전이라도 주문하지 않은 수량은 회수되어 희망 수량 배정에 쓰입니다.",
+    ),
+    change: t("More bottles or more time", "수량 또는 기한 늘리기"),
+    give: t("Give bottles by hand", "직접 배정하기"),
+    giveNow: t("Place the order", "주문 만들기"),
+    givenNow: t("The order is placed.", "주문을 만들었습니다."),
+    paid: t("paid", "결제 완료"),
+    unpaid: t("not paid", "결제 전"),
+    noLog: t("Nothing has happened yet.", "아직 기록이 없습니다."),
+    states: {
+      ALLOTTING: t("Setting bottles aside", "수량 확보 중"),
+      SHORT: t("Too few bottles", "재고 부족"),
+      SCHEDULED: t("Planned", "예정"),
+      OPEN: t("Customers decide", "결정 기간"),
+      GRANTING: t("Serving wishes", "희망 수량 배정 중"),
+      KEPT: t("The rest waits for you", "남은 수량 처리 대기"),
+      RETURNING: t("Ending", "종료 중"),
+      CLOSED: t("Ended", "종료"),
+    } satisfies Record<Allocation["status"], string>,
+    destinations: {
+      STAFF: t("Keep it for me to decide", "보관 후 직접 결정"),
+      SALE: t("Put it on sale", "일반 판매"),
+      RELEASE: t("Add it to a release", "선착순 판매에 추가"),
+    } satisfies Record<Allocation["leftover"]["to"], string>,
+    figures: {
+      listed: t("on the list", "명단"),
+      taken: t("taken", "주문"),
+      wished: t("wished for", "희망"),
+      granted: t("granted", "희망 배정"),
+      given: t("by hand", "직접 배정"),
+      paid: t("paid", "결제 완료"),
+      free: t("free", "남음"),
+    },
+    columns: {
+      quantity: t("Share", "배정"),
+      taken: t("Taken", "주문"),
+      wished: t("Wished", "희망"),
+      granted: t("Granted", "희망 배정"),
+      given: t("By hand", "직접 배정"),
+    },
+    faults: {
+      NO_ADDRESS: t("No email address", "이메일 주소 없음"),
+      NO_MEMBER: t("Has no account", "가입하지 않은 주소"),
+      NOT_CONFIRMED: t("Address not confirmed", "확인되지 않은 주소"),
+      REPEATED: t("Is in an earlier row", "앞 행과 중복"),
+      NO_QUANTITY: t("Needs one number, 0 to 999", "수량은 0~999의 숫자 하나"),
+    } satisfies Record<NonNullable<CheckedRow["fault"]>, string>,
+    actions: {
+      ALLOTTED: t("Bottles set aside", "수량 확보"),
+      LISTED: t("Put on the list", "명단 등록"),
+      UNLISTED: t("Taken off the list", "명단 제외"),
+      OPENED: t("Offers begin", "배정 시작"),
+      TAKEN: t("Taken", "주문"),
+      DECLINED: t("Declined", "구매 안 함"),
+      WISHED: t("Wished", "희망 수량 신청"),
+      REMINDED: t("Reminded", "기한 알림"),
+      ENDED: t("Time is over; not taken", "마감, 남은 수량"),
+      GRANTED: t("Wish granted", "희망 수량 배정"),
+      GIVEN: t("Given by hand", "직접 배정"),
+      RETURNED: t("The rest passed on", "남은 수량 반환"),
+    } satisfies Record<LoggedAction["action"], string>,
+    short: (wanted: number, available: number) =>
+      t(
+        `The allocation needs ${number(wanted)} bottles, and ${number(available)} are free. No offer is sent until they are there, or you lower the number.`,
+        `${number(wanted)}병이 필요하지만 재고는 ${number(available)}병입니다. 재고가 들어오거나 수량을 줄일 때까지 메일을 보내지 않습니다.`,
+      ),
+    sum: (customers: number, sum: number, most: number) =>
+      t(
+        `${number(customers)} customer${s(customers)}, ${number(sum)} of ${number(most)} bottles.`,
+        `고객 ${number(customers)}명, ${number(most)}병 중 ${number(sum)}병.`,
+      ),
+    tooMany: (count: number) =>
+      t(`That is ${number(count)} too many.`, `${number(count)}병이 초과됩니다.`),
+    leftOut: (count: number) =>
+      t(
+        `${number(count)} row${s(count)} will be left out, unless you correct the list.`,
+        `고치지 않으면 ${number(count)}개 행이 제외됩니다.`,
+      ),
+    dropped: (count: number) =>
+      t(
+        `${number(count)} customer${s(count)} of the saved list will be taken off it. Orders stay.`,
+        `저장된 명단에서 ${number(count)}명이 빠집니다. 주문은 유지됩니다.`,
+      ),
+    sentAt: (day: string, time: string) =>
+      t(`The offers are sent on ${day} at ${time}.`, `${day} ${time}에 안내 메일을 보냅니다.`),
+    giveDetail: (free: number) =>
+      t(
+        `Free bottles: ${number(free)}. The customer gets an order, and an email with the time to pay.`,
+        `남은 수량: ${number(free)}병. 주문이 만들어지고 고객에게 결제 기한이 메일로 안내됩니다.`,
+      ),
+  },
+};
