@@ -4,12 +4,15 @@ import "./storefront.css";
 import { render } from "preact";
 import { Router, type Route } from "../common/router";
 import { isLoggedIn } from "../common/session";
-import { LaterPage, loadLaterPages } from "./LaterPage";
+import { addressSlot } from "./addressSlot";
+import { LaterAddressFields } from "./LaterAddressFields";
+import { LaterPage } from "./LaterPage";
 import { Layout } from "./Layout";
 import { NotFoundPage } from "./NotFoundPage";
 import paths from "./paths.json";
 import { ReleasePage } from "./release/ReleasePage";
 import { ShelfPage } from "./shelf/ShelfPage";
+import { loadLaterPages } from "./useLaterPages";
 import { WinePage } from "./wine/WinePage";
 
 /** The server reads paths.json, too. A path without a page does not compile. */
@@ -25,6 +28,8 @@ const routes: Route[] = [
     (params) => <LaterPage name={name as keyof typeof laterPaths} params={params} />,
   ]),
 ];
+
+addressSlot.Fields = LaterAddressFields;
 
 render(
   <Layout>

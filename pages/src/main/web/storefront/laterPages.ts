@@ -6,7 +6,7 @@ import { LoginPage } from "./account/LoginPage";
 import { NoticesPage } from "./account/NoticesPage";
 import { ProfilePage } from "./account/ProfilePage";
 import { ProviderPage } from "./account/ProviderPage";
-import { AllocationsPage, OpenAllocations } from "./allocation/AllocationsPage";
+import { AllocationsPage } from "./allocation/AllocationsPage";
 import { BasketPage } from "./basket/BasketPage";
 import { FirstComePage } from "./FirstComePage";
 import { PrivacyPage, TermsPage } from "./LegalPages";
@@ -35,9 +35,9 @@ export const laterPages = {
   confirm: ConfirmPage,
   staffInvitation: StaffInvitationPage,
   adultCheck: AdultCheckPage,
-  // A part of the first page, for members only.
-  openAllocations: OpenAllocations,
 };
 
+// These are parts of the first pages that most visits do not need.
 export { AddressFields } from "../common/AddressFields";
+export { OpenAllocations } from "./allocation/AllocationsPage";
 export { Aftermath } from "./release/Aftermath";

@@ -6,7 +6,7 @@ import { money } from "../common/format";
 import { language } from "../common/language";
 import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
-import { LaterAddressFields } from "./LaterAddressFields";
+import { addressSlot } from "./addressSlot";
 
 const DELIVERY = "DELIVERY";
 
@@ -50,7 +50,7 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number
               </p>
             )}
           </div>
-          {place === DELIVERY && <LaterAddressFields />}
+          {place === DELIVERY && <addressSlot.Fields />}
         </form>
       )}
       {deliveryCost > 0 && (

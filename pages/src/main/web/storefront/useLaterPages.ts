@@ -3,7 +3,7 @@ import { createStore } from "../common/store";
 
 const download = createStore<typeof import("./laterPages") | "failed" | undefined>(undefined);
 
-async function load() {
+export async function loadLaterPages() {
   try {
     download.set(await import("./laterPages"));
   } catch (error) {
@@ -16,7 +16,7 @@ async function load() {
  * @returns undefined until it has arrived */
 export function useLaterPages(isNeeded = true) {
   useEffect(() => {
-    if (isNeeded) void load();
+    if (isNeeded) void loadLaterPages();
   }, [isNeeded]);
   return download.use();
 }

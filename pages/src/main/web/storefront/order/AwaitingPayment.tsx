@@ -11,7 +11,8 @@ import { useFulfilmentChoice } from "../useFulfilmentChoice";
 import { CancelButton } from "./CancelButton";
 import { MoreTimeButton } from "./MoreTimeButton";
 import { PayButton } from "./PayButton";
-import { UnderWay, type OrderProps } from "./OrderStatus";
+import type { OrderProps } from "./OrderProps";
+import { UnderWay } from "./UnderWay";
 import { bottlesOf } from "./facts";
 import { usePayment } from "./usePayment";
 

@@ -3,7 +3,7 @@ import type { OrderLine } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { money } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
-import type { OrderProps } from "./OrderStatus";
+import type { OrderProps } from "./OrderProps";
 
 type Props = OrderProps & {
   label: string;

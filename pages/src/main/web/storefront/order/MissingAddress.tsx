@@ -3,8 +3,8 @@ import type { FulfilmentTypes } from "../../common/api";
 import { Change } from "../../common/Change";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import { LaterAddressFields } from "../LaterAddressFields";
-import type { OrderProps } from "./OrderStatus";
+import { addressSlot } from "../addressSlot";
+import type { OrderProps } from "./OrderProps";
 
 /** Asks for the address of an order that had nothing to pay, if the shop can only send it. */
 export function MissingAddress({ order, reload }: OrderProps) {
@@ -22,7 +22,7 @@ export function MissingAddress({ order, reload }: OrderProps) {
         await reload();
       }}
     >
-      <LaterAddressFields />
+      <addressSlot.Fields />
     </Change>
   );
 }

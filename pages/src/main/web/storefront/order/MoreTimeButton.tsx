@@ -5,7 +5,7 @@ import { deadline } from "../../common/format";
 import { call } from "../../common/session";
 import { Failure } from "../../common/Failure";
 import { useAction } from "../../common/useAction";
-import type { OrderProps } from "./OrderStatus";
+import type { OrderProps } from "./OrderProps";
 
 /** Moves the payment deadline, unless other orders are queued for the wine. */
 export function MoreTimeButton({ order, reload }: OrderProps) {

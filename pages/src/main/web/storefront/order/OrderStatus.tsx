@@ -8,8 +8,8 @@ import { AwaitingPayment } from "./AwaitingPayment";
 import { CancelButton } from "./CancelButton";
 import { MissingAddress } from "./MissingAddress";
 import { moneyOf } from "./facts";
-
-export type OrderProps = { order: Order; reload: () => Promise<unknown> };
+import type { OrderProps } from "./OrderProps";
+import { UnderWay } from "./UnderWay";
 
 type Props = OrderProps & {
   entries: TimelineEntry[];
@@ -102,13 +102,6 @@ export function OrderStatus({ order, entries, refunds = [], reload, title }: Pro
       return <Ended order={order} entries={entries} refunds={refunds} />;
   }
 }
-
-export const UnderWay = ({ title, detail }: { title: string; detail: string }) => (
-  <StatusPanel title={title}>
-    <progress aria-label={title} />
-    <p>{detail}</p>
-  </StatusPanel>
-);
 
 /** An ended order: the reason, the refund, and how to buy the wine after all. */
 function Ended({

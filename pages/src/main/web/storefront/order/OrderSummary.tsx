@@ -12,7 +12,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { CancelButton } from "./CancelButton";
 import { GiveBack, useWithdrawals } from "./GiveBack";
 import { OrderAgain } from "./OrderAgain";
-import type { OrderProps } from "./OrderStatus";
+import type { OrderProps } from "./OrderProps";
 
 export function OrderSummary({ order, reload }: OrderProps) {
   const text = orderTexts.order;

@@ -3,7 +3,7 @@ import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
 import { Refused } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import type { OrderProps } from "./OrderStatus";
+import type { OrderProps } from "./OrderProps";
 
 /** Completes the payment when the customer returns from the payment page. The payment key stays in
  * the address until there is an answer, so that a reload continues the same payment and never

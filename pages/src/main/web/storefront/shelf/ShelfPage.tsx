@@ -7,7 +7,7 @@ import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { isLoggedIn } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import { useLaterPages } from "../LaterPage";
+import { useLaterPages } from "../useLaterPages";
 import { Unloaded } from "../Unloaded";
 import { Filters, searchOf } from "./Filters";
 import { ProductCard } from "../../common/ProductCard";
@@ -41,7 +41,7 @@ export function ShelfPage() {
   );
   const hasCards = !isSearching && isLoggedIn();
   const allocations = useLoaded<OwnAllocation[]>(hasCards ? "/api/allocations/me" : undefined);
-  const later = useLaterPages();
+  const later = useLaterPages(hasCards);
   // The first date format is slow to create. Done while the wines load, it does not delay them.
   useEffect(() => void setTimeout(time, 0, now()), []);
   if (!wines.data) return <Unloaded loaded={wines} />;
@@ -64,7 +64,7 @@ export function ShelfPage() {
 
   return (
     <Page title={text.title}>
-      {hasCards && typeof later === "object" && <later.openAllocations {...allocations} />}
+      {hasCards && typeof later === "object" && <later.OpenAllocations {...allocations} />}
       {next && <ReleaseBanner event={next} wine={wineOfNext} />}
       <section class="stack wide" aria-labelledby="wines">
         <Filters>

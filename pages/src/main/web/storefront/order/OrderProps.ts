@@ -1,0 +1,3 @@
+import type { Order } from "../../common/api";
+
+export type OrderProps = { order: Order; reload: () => Promise<unknown> };

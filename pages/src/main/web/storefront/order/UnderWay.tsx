@@ -1,0 +1,8 @@
+import { StatusPanel } from "../StatusPanel";
+
+export const UnderWay = ({ title, detail }: { title: string; detail: string }) => (
+  <StatusPanel title={title}>
+    <progress aria-label={title} />
+    <p>{detail}</p>
+  </StatusPanel>
+);
