@@ -7575,6 +7575,8 @@ components:
     OwnAllocation:
       type: object
       properties:
+        calledOff:
+          type: string
         declined:
           type: boolean
         endsAt:

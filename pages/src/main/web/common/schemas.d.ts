@@ -690,6 +690,7 @@ export interface components {
             updatedAt: string;
         };
         OwnAllocation: {
+            calledOff?: string;
             declined: boolean;
             endsAt: string;
             eventId: string;

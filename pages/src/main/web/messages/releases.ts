@@ -11,6 +11,7 @@ export const releaseTexts = inLanguage({
       taken: (count: number) =>
         `You have taken your ${count === 1 ? "bottle" : messages.bottles(count)}`,
       ended: (at: string) => `This offer ended on ${at}`,
+      calledOff: "This offer has been called off",
       price: (price: string) => `${price} a bottle`,
       noHurry: "Take all, some or none. There is no hurry and no queue.",
       howMany: "Bottles",
@@ -68,6 +69,7 @@ export const releaseTexts = inLanguage({
       canWish: (until) => `${until}까지 희망 수량을 신청하실 수 있습니다`,
       taken: (count) => `배정된 ${messages.bottles(count)}을 모두 주문하셨습니다`,
       ended: (at) => `${at}에 끝난 배정입니다`,
+      calledOff: "배정이 취소되었습니다",
       price: (price) => `한 병에 ${price}`,
       noHurry: "전부 또는 일부만 구매하셔도 됩니다. 서두르거나 기다리실 필요가 없습니다.",
       howMany: "수량",

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { Wine } from "../../common/api";
+import type { SaleEvent, Wine } from "../../common/api";
 import { Change } from "../../common/Change";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
@@ -16,6 +16,7 @@ import { DeleteButton } from "../DeleteButton";
 import { download } from "../download";
 import { OrderLink, shortId } from "../order/OrdersPage";
 import paths from "../paths.json";
+import { CallOffButton, CallOffProgress } from "../release/CallOff";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -37,6 +38,10 @@ export function AllocationPage({ id }: { id: string }) {
   const loaded = useLoaded<Allocation>(`/api/allocations/${id}`, ({ status }) =>
     status === "ALLOTTING" ? 500 : 5_000,
   );
+  // Only the sale event says whether the allocation was called off.
+  const event = useLoaded<SaleEvent>(`/api/events/${id}`, ({ calledOff }) =>
+    calledOff ? undefined : 5_000,
+  );
   const shares = useLoaded<ListedShare[]>(path, () => 15_000);
   const [isEditing, setEditing] = useState(false);
   const { problem, run } = useAction();
@@ -45,7 +50,7 @@ export function AllocationPage({ id }: { id: string }) {
   if (!it) return <main id="main" class="page" aria-busy="true" />;
 
   const words = text.allocation;
-  const reload = () => Promise.all([loaded.reload(), shares.reload()]);
+  const reload = () => Promise.all([loaded.reload(), event.reload(), shares.reload()]);
   const hasEditor = isRunning(it) && (isEditing || shares.data?.length === 0);
   const names = new Map(shares.data?.map(({ customerId, email }) => [customerId, email]));
 
@@ -55,10 +60,15 @@ export function AllocationPage({ id }: { id: string }) {
       aside={
         <>
           <AllocationState of={it} />
-          <Actions allocation={it} reload={reload} />
+          <Actions
+            allocation={it}
+            canCallOff={!!event.data && !event.data.calledOff}
+            reload={reload}
+          />
         </>
       }
     >
+      {event.data?.calledOff && <CallOffProgress of={id} />}
       <Summary allocation={it} />
       <Section title={text.whatYouCanDo} span={4}>
         <Changes allocation={it} reload={reload} />
@@ -167,7 +177,7 @@ function Summary({ allocation }: { allocation: Allocation }) {
   );
 }
 
-function Actions({ allocation, reload }: Props) {
+function Actions({ allocation, canCallOff, reload }: Props & { canCallOff: boolean }) {
   const words = text.allocation;
   const send = (action: string) => async () => {
     await call("POST", `/api/events/${allocation.id}/${action}`);
@@ -192,6 +202,14 @@ function Actions({ allocation, reload }: Props) {
         >
           <p>{words.closeDetail}</p>
         </ConfirmButton>
+      )}
+      {canCallOff && (
+        <CallOffButton
+          of={allocation.id}
+          title={words.callOffTitle}
+          detail={words.callOffDetail}
+          reload={reload}
+        />
       )}
       <DeleteButton
         name={allocation.name}

@@ -7,10 +7,19 @@ import { OrderLink } from "../order/OrdersPage";
 import { Section } from "../Section";
 import { text } from "../text";
 
-export const CallOffButton = ({ of, reload }: { of: string; reload: () => Promise<void> }) => (
+type Props = {
+  /** The id of a release or an allocation. */
+  of: string;
+  title: string;
+  /** What happens to its orders, customers and bottles. */
+  detail: string;
+  reload: () => Promise<unknown>;
+};
+
+export const CallOffButton = ({ of, title, detail, reload }: Props) => (
   <ConfirmButton
     label={text.callOff}
-    title={text.callOffTitle}
+    title={title}
     keep={text.keep}
     class="danger"
     action={async (body) => {
@@ -18,7 +27,7 @@ export const CallOffButton = ({ of, reload }: { of: string; reload: () => Promis
       await reload();
     }}
   >
-    <p>{text.callOffDetail}</p>
+    <p>{detail}</p>
     <Field name="message" label={text.callOffMessage} maxLength={500} required />
   </ConfirmButton>
 );

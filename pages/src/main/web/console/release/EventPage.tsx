@@ -245,7 +245,14 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
           <p>{text.closeDetail(event.waiting)}</p>
         </ConfirmButton>
       )}
-      {!event.calledOff && <CallOffButton of={event.id} reload={reload} />}
+      {!event.calledOff && (
+        <CallOffButton
+          of={event.id}
+          title={text.callOffTitle}
+          detail={text.callOffDetail}
+          reload={reload}
+        />
+      )}
       {(event.status === "SCHEDULED" || event.status === "CLOSED") && (
         <DeleteButton
           name={event.name}

@@ -78,6 +78,11 @@ export const allocations = {
       "Customers lose what they have not taken, although they were told a later time. It goes to the wishes.",
       "안내한 기한 전이라도 주문하지 않은 수량은 회수되어 희망 수량 배정에 쓰입니다.",
     ),
+    callOffTitle: t("Call the allocation off?", "배정을 철회할까요?"),
+    callOffDetail: t(
+      "Its offers end, and all its orders that were not sent are cancelled and refunded. Its customers get your words by email. Its bottles go on sale, unless you take the wine off sale first. You cannot undo this.",
+      "배정을 끝내고, 발송 전인 주문을 모두 취소하고 환불합니다. 배정 고객에게 안내문을 메일로 보냅니다. 와인의 판매를 먼저 중지하지 않으면 일반 판매로 돌아갑니다. 되돌릴 수 없습니다.",
+    ),
     change: t("More bottles or more time", "수량 또는 기한 늘리기"),
     give: t("Give bottles by hand", "직접 배정하기"),
     giveNow: t("Place the order", "주문 만들기"),

@@ -37,14 +37,18 @@ export function AllocationCard({ allocation, reload }: Props) {
             <span class="soft"> · {text.price(money(price))}</span>
           </p>
         </header>
-        {orders.map((order) => (
-          <p key={order.orderId}>
-            {text.order(order.quantity, order.paid)}{" "}
-            <a href={`/orders/${order.orderId}`}>
-              {order.paid ? messages.release.wish.order : text.pay}
-            </a>
-          </p>
-        ))}
+        {allocation.calledOff ? (
+          <CalledOff words={allocation.calledOff} />
+        ) : (
+          orders.map((order) => (
+            <p key={order.orderId}>
+              {text.order(order.quantity, order.paid)}{" "}
+              <a href={`/orders/${order.orderId}`}>
+                {order.paid ? messages.release.wish.order : text.pay}
+              </a>
+            </p>
+          ))
+        )}
         {canTake && <Take key={quantity - taken} allocation={allocation} reload={reload} />}
         {isOpen && <Wish event={eventId} detail={text.wishOrder} />}
         {status === "GRANTING" && wished > allocation.granted && <p>{text.wishPending}</p>}
@@ -53,9 +57,19 @@ export function AllocationCard({ allocation, reload }: Props) {
   );
 }
 
-function headline({ status, quantity, taken, endsAt }: OwnAllocation) {
+const CalledOff = ({ words }: { words: string }) => (
+  <>
+    <p class="notice">{words}</p>
+    <p>
+      {messages.release.calledOffDetail} <a href="/orders">{messages.release.yourOrders}</a>
+    </p>
+  </>
+);
+
+function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation) {
   const text = releaseTexts.allocation;
   const until = `${longDay(endsAt)}, ${time(endsAt)}`;
+  if (calledOff) return text.calledOff;
   if (status !== "OPEN") return text.ended(until);
   if (quantity === 0) return text.canWish(until);
   return taken < quantity ? text.yours(quantity - taken, until) : text.taken(taken);

@@ -568,7 +568,7 @@ class NotificationServiceIT {
         await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
-                        "[WineMall] The release has been called off: Noon",
+                        "[WineMall] The sale has been called off: Noon",
                         "[WineMall] You are in line: Barolo",
                         "[WineMall] You are in line: Noon",
                         "[WineMall] There was none left for you: Noon",

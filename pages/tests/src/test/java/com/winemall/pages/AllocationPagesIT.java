@@ -110,6 +110,30 @@ class AllocationPagesIT {
     }
 
     @Test
+    void an_allocation_is_called_off_and_its_customer_reads_the_merchants_words(Page page) {
+        shop.role = "ADMIN";
+        shop.allocations.offer(3);
+        logIn(page, address);
+        page.navigate(address + CONSOLE);
+
+        button(page, "Call off").click();
+        assertThat(heading(page, "Call the allocation off?")).isVisible();
+        page.getByLabel("Your words to the customers").fill("Corked.");
+        page.locator("dialog[open] .danger").click();
+
+        assertThat(page.getByText("1 order cancelled, 2 customers told.")).isVisible();
+        assertThat(button(page, "Call off")).isHidden();
+        assertThat(shop.allocations.received).containsExactly(Map.of("message", "Corked."));
+        assertThat(shop.refused).isEmpty();
+
+        page.navigate(address + "/allocations");
+
+        assertThat(heading(page, "This offer has been called off")).isVisible();
+        assertThat(page.locator(".allocation .notice")).hasText("Corked.");
+        assertThat(page.locator(".allocation button")).hasCount(0);
+    }
+
+    @Test
     void a_list_is_suggested_with_its_rule_and_a_bottle_is_given_by_hand(Page page) {
         shop.role = "ADMIN";
         logIn(page, address);

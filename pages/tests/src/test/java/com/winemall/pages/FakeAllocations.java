@@ -4,6 +4,7 @@ import static com.winemall.pages.FakeShop.OBJECT;
 import static com.winemall.pages.FakeShop.json;
 import static com.winemall.pages.FakeShop.pageOf;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,11 @@ final class FakeAllocations {
 
     private volatile List<Map<String, Object>> list = List.of();
 
+    /// The merchant's words. They are empty until the allocation is called off.
+    private volatile String calledOff = "";
+
     void open() {
+        calledOff = "";
         received.clear();
         own.clear();
         list = List.of();
@@ -88,7 +93,10 @@ final class FakeAllocations {
                                         201,
                                         Map.of("outcome", "ADMITTED", "orderId", FakeShop.UNPAID)))
                 .DELETE(EVENT + "/entries/me", _ -> decline())
+                .GET(EVENT, _ -> json(event()))
                 .DELETE(EVENT, _ -> delete())
+                .POST(EVENT + "/cancellation", this::callOff)
+                .GET(EVENT + "/cancellation", _ -> json(callOffProgress()))
                 .GET("/api/allocations", _ -> json(pageOf(List.of(allocation()), 0, 25)))
                 .GET("/api/allocations/" + ID, _ -> json(allocation()))
                 .GET(EVENT + "/allocations", _ -> json(list))
@@ -161,6 +169,59 @@ final class FakeAllocations {
         return ServerResponse.noContent().build();
     }
 
+    private Mono<ServerResponse> callOff(ServerRequest request) {
+        return request.bodyToMono(OBJECT)
+                .flatMap(body -> {
+                    received.add(body);
+                    calledOff = FakeShop.text(body, "message");
+                    own.forEach(offer ->
+                            offer.putAll(Map.of("status", status(), "calledOff", calledOff)));
+                    return json(callOffProgress());
+                });
+    }
+
+    private Map<String, Object> callOffProgress() {
+        return Map.of(
+                "message",
+                calledOff,
+                "requestedAt",
+                Instant.now().toString(),
+                "finished",
+                true,
+                "told",
+                2,
+                "open",
+                0,
+                "cancelled",
+                1,
+                "sent",
+                List.of());
+    }
+
+    private String status() {
+        return calledOff.isEmpty() ? "OPEN" : "CLOSED";
+    }
+
+    /// The allocation as a sale event.
+    private Map<String, Object> event() {
+        Map<String, Object> event = new HashMap<>(allocation());
+        event.remove("leftover");
+        event.remove("totals");
+        event.putAll(
+                Map.of(
+                        "kind", "ALLOCATION",
+                        "now", Instant.now().toString(),
+                        "price", 250_000,
+                        "perCustomer", 6,
+                        "remaining", 6,
+                        "waiting", 0,
+                        "waitingLine", false));
+        if (!calledOff.isEmpty()) {
+            event.put("calledOff", calledOff);
+        }
+        return event;
+    }
+
     private Map<String, Object> allocation() {
         int listed = list.stream().mapToInt(row -> (int) row.get("quantity")).sum();
         var totals =
@@ -197,7 +258,7 @@ final class FakeAllocations {
                 "leftover",
                 Map.of("to", "STAFF"),
                 "status",
-                "OPEN",
+                status(),
                 "totals",
                 totals);
     }
