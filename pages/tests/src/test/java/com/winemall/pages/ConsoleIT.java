@@ -623,6 +623,33 @@ class ConsoleIT {
     }
 
     @Test
+    void one_of_two_related_orders_is_let_go_and_the_other_is_taken_back(Page page) {
+        shop.releases.events.get("open").put("safeguards", Map.of("reviewed", true));
+        shop.releases.hold("PREPARING", "Lee Minjun");
+        shop.releases.hold("READY", "Park Jiho");
+        logIn(page, address);
+        page.navigate(address + "/console/events/open");
+        var rows = page.getByLabel("In common: phone number").locator("tbody tr");
+        assertThat(rows).containsText(new String[] {"Lee Minjun", "Park Jiho"});
+        assertThat(rows.first()).containsText("Kim, 010-1234-5678, 1 Test Street");
+
+        button(page, "Let it go").first().click();
+        confirm(page);
+        assertThat(rows.first()).containsText("Let go by Kim Seoyeon");
+        button(page, "Take back").click();
+        dialog(page).getByLabel("Words for the customer").fill("One for each household.");
+        confirm(page);
+
+        assertThat(rows.last().locator("td").last()).hasText("cancelled");
+        assertThat(rows.locator("button")).hasCount(0);
+        assertThat(shop.orders.get("PREPARING")).containsEntry("status", "PREPARING");
+        assertThat(shop.orders.get("READY"))
+                .containsEntry("status", "CANCELLED")
+                .containsEntry("cancellationNote", "Related orders")
+                .containsEntry("cancellationMessage", "One for each household.");
+    }
+
+    @Test
     void a_wish_for_more_is_granted_in_part(Page page) {
         logIn(page, address);
         page.navigate(address + "/console/events/closed");

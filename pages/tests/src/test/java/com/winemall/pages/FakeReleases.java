@@ -23,11 +23,13 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -46,6 +48,13 @@ final class FakeReleases {
     private static final ECKey KEY = newKey();
     private static final int LOG_LINES = 40;
     private static final String SECRET = "the secret of the lottery";
+    private static final Map<String, String> ADDRESS =
+            Map.of(
+                    "recipient", "Kim",
+                    "phone", "010-1234-5678",
+                    "line1", "1 Test Street",
+                    "postalCode", "04524",
+                    "country", "KR");
 
     final Map<String, Map<String, Object>> events = new ConcurrentHashMap<>();
 
@@ -54,6 +63,9 @@ final class FakeReleases {
 
     /// How many more bottles the customer would like, by event.
     final Map<String, Object> wishes = new ConcurrentHashMap<>();
+
+    /// The orders that share a phone number, which every reviewed release lists as one group.
+    final List<Map<String, Object>> related = new CopyOnWriteArrayList<>();
 
     /// Number of requests that are sent to the waiting room first.
     final AtomicInteger waitingRoom = new AtomicInteger();
@@ -103,6 +115,18 @@ final class FakeReleases {
         return event;
     }
 
+    /// Holds one of the shop's orders for review.
+    void hold(String order, String customer) {
+        related.add(
+                new ConcurrentHashMap<>(
+                        Map.of(
+                                "id", order,
+                                "customerId", UUID.randomUUID().toString(),
+                                "name", customer,
+                                "quantity", 2,
+                                "address", ADDRESS)));
+    }
+
     RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
                 .GET(
@@ -119,7 +143,31 @@ final class FakeReleases {
                 .DELETE("/api/events/{id}/wishes/me", this::withdrawWish)
                 .GET("/api/events/{id}/statistics", _ -> json(statistics()))
                 .GET("/api/events/{id}/admissions", FakeReleases::admissions)
+                .GET("/api/events/{id}/reviews", _ -> json(reviews()))
+                .POST("/api/orders/{id}/clearance", request -> clear(request.pathVariable("id")))
                 .build();
+    }
+
+    private List<Map<String, Object>> reviews() {
+        var orders = related.stream().map(this::withStatus).toList();
+        return orders.isEmpty()
+                ? List.of()
+                : List.of(Map.of("shared", List.of("PHONE"), "orders", orders));
+    }
+
+    private Map<String, Object> withStatus(Map<String, Object> order) {
+        var status = text(shop.orders.get(text(order, "id")), "status");
+        Map<String, Object> reviewed = new HashMap<>(order);
+        reviewed.put("status", status);
+        reviewed.put("held", !status.equals("CANCELLED") && !order.containsKey("clearedBy"));
+        return reviewed;
+    }
+
+    private Mono<ServerResponse> clear(String id) {
+        related.stream()
+                .filter(order -> order.get("id").equals(id))
+                .forEach(order -> order.put("clearedBy", "Kim Seoyeon"));
+        return ServerResponse.noContent().build();
     }
 
     private Mono<ServerResponse> delete(String id) {

@@ -198,6 +198,7 @@ final class FakeShop {
                         coupons,
                         campaigns,
                         subscribed,
+                        releases.related,
                         photos.received,
                         deliveries.earlier,
                         deliveries.withdrawals)
