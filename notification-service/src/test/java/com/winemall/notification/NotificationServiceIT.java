@@ -534,16 +534,21 @@ class NotificationServiceIT {
     @Test
     void a_place_in_a_queue_is_not_announced_after_its_end() {
         var event = new EventId(UuidCreator.getTimeOrderedEpoch());
+        var calledOff = new EventId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", "en"));
         QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE));
-        await().until(() -> SES.mailsTo(address).size() == 1);
+        QUEUES.send(new EventCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE));
+        await().until(() -> SES.mailsTo(address).size() == 2);
 
         QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, DUE));
+        QUEUES.send(new QueueJoined(calledOff, customer, 3, "Night", 5, DUE));
         QUEUES.send(new QueueJoined(event, customer, 8, "Evening", 5, DUE));
 
         await().until(() ->
                 SES.mailsTo(address).stream().anyMatch(mail -> mail.subject().endsWith("Evening")));
-        assertThat(list("?recipient=" + address).at("/page/totalElements").asInt()).isEqualTo(2);
+        assertThat(list("?status=WITHDRAWN&recipient=" + address).at("/page/totalElements").asInt())
+                .isEqualTo(2);
+        assertThat(SES.mailsTo(address)).hasSize(3);
     }
 
     @Test
@@ -557,13 +562,15 @@ class NotificationServiceIT {
         OUTCOMES.send(new OrderAwaitingStock(order, 2, customer, newProduct(), "Barolo", 2, DUE));
         QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now));
         QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now));
-        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", now));
-        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now));
-        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now));
         COUPONS.send(new CouponQueued(campaign, customer, 8, 9, "Spring", now));
         COUPONS.send(new CouponQueued(campaign, customer, 9, 8, null, now));
         COUPONS.send(new CouponQueueLeft(campaign, customer, 10, "Spring", false, now));
+        await().until(() -> SES.mailsTo(address).size() >= 3);
+        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", now));
         COUPONS.send(new CouponQueueLeft(campaign, customer, 11, "Spring", true, now));
+        await().until(() -> SES.mailsTo(address).size() >= 5);
+        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now));
+        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now));
 
         await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))

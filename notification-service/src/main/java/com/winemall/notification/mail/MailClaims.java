@@ -23,6 +23,27 @@ class MailClaims {
     /// Claims are made every 250 ms (see [MailSender]); the slots of one claim last until the next.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
+    /// The condition in SQL that the mail `later` makes the mail `earlier` untrue. The end of a
+    /// queue outdates the news of a place in it, and a call-off outdates the news about its sale.
+    ///
+    /// The causes of these mails begin with the id of the sale or campaign and a slash. A customer
+    /// whom the queue of a release has passed over can join it again, so that end outdates only the
+    /// mail with the same cause. The queue of a campaign ends for good.
+    private static final String LATER_OUTDATES_EARLIER =
+            """
+            later.customer_id = earlier.customer_id
+            and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
+            and case later.kind
+                    when 'EVENT_CALLED_OFF'
+                    then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
+                                          'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED')
+                    when 'QUEUE_CLOSED'
+                    then earlier.kind = 'QUEUE_JOINED'
+                         and (later.cause = earlier.cause or later.facts ->> 'forCoupon' = 'true')
+                    else false
+                end
+            """;
+
     private final JdbcClient jdbc;
     private final MailSettings settings;
     private final Pace pace;
@@ -74,6 +95,10 @@ class MailClaims {
                 .single();
     }
 
+    /// An outdated mail is withdrawn here, because each attempt passes here, in whatever order the
+    /// messages have arrived. A mail that outdates another one waits while that is being sent, so
+    /// that it cannot overtake it. Instances claim one after the other, and see each other's
+    /// claims.
     private List<ClaimedMail> claimDue(int max, Duration untilNext) {
         return jdbc.sql(
                         """
@@ -85,6 +110,11 @@ class MailClaims {
                                                 and exists (select 1
                                                             from settled_cause s
                                                             where s.cause = m.cause)
+                                        then 'WITHDRAWN'
+                                        when m.cause like '%%/queue/%%'
+                                             and exists (select 1
+                                                         from mail earlier, mail later
+                                                         where earlier.id = m.id and %1$s)
                                         then 'WITHDRAWN'
                                         when s.id is not null then 'SUPPRESSED'
                                         else 'SENDING'
@@ -101,6 +131,11 @@ class MailClaims {
                               and m.handed_at is null
                               and m.due_at <= now()
                               and m.kind = any(:kinds::text[])
+                              and (m.kind not in ('EVENT_CALLED_OFF', 'QUEUE_CLOSED')
+                                   or not exists (select 1
+                                                  from mail earlier, mail later
+                                                  where later.id = m.id
+                                                    and earlier.status = 'SENDING' and %1$s))
                             order by m.due_at
                             limit :max
                             for update of m skip locked),
@@ -122,7 +157,8 @@ class MailClaims {
                                language
                         from claimed
                         where status = 'SENDING'
-                        """)
+                        """
+                                .formatted(LATER_OUTDATES_EARLIER))
                 .param("kinds", MailKind.NAMES)
                 .param("max", max)
                 .param("lease", settings.lease().toMillis())

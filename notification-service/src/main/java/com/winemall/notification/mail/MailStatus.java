@@ -14,8 +14,8 @@ public enum MailStatus {
     /// SES may or may not have sent it: the instance crashed during the call, or the answer was
     /// lost.
     IN_DOUBT,
-    /// Expired, or not needed any more: a payment reminder for a paid order, or a restock notice
-    /// that the customer has ended.
+    /// Expired, or not needed any more: a payment reminder for a paid order, a restock notice that
+    /// the customer has ended, or the news of a place in a queue that has ended.
     WITHDRAWN,
     /// The address had a permanent bounce or a complaint; see `last_error`.
     SUPPRESSED,

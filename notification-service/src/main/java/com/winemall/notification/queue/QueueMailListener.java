@@ -9,15 +9,15 @@ import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.Mails;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Writes mails to customers in the queues of sale events and on the lists of allocations. Those
 /// who are served get a mail about their order.
+///
+/// The news of a place is held back during a rush, so it can arrive after the end of the queue or
+/// after a call-off. `MailClaims` withdraws such a mail, and relies on the form of its cause.
 @Component
 class QueueMailListener extends BatchListener<QueueEvent> {
-
-    private static final String SOURCE = "order-service";
 
     private final Mails mails;
 
@@ -35,7 +35,7 @@ class QueueMailListener extends BatchListener<QueueEvent> {
         return new Mail(
                 mails.newId(),
                 event.eventId() + "/queue/" + event.ticket(),
-                sourceOf(event),
+                null,
                 new Addressee.Customer(event.customerId()),
                 switch (event) {
                     case QueueEvent.EventCalledOff it ->
@@ -69,15 +69,5 @@ class QueueMailListener extends BatchListener<QueueEvent> {
                 event instanceof QueueEvent.AllocationEnding it
                         ? new Mail.Schedule(it.at(), it.until())
                         : null);
-    }
-
-    /// The news of a place can be held back in a rush. It is not sent after that of the queue's
-    /// end.
-    private static Mail.@Nullable Source sourceOf(QueueEvent event) {
-        return switch (event) {
-            case QueueEvent.QueueJoined _ -> new Mail.Source(SOURCE, 1);
-            case QueueEvent.QueueClosed _ -> new Mail.Source(SOURCE, 2);
-            default -> null;
-        };
     }
 }
