@@ -43,8 +43,16 @@ jobs:
             **/target/failsafe-reports/
           retention-days: 7
 
-  # The same tests, with PostgreSQL, Kafka and Valkey in containers.
+  # Runs the tests of the services and their libraries on Testcontainers, with the versions of PostgreSQL, Kafka and
+  # Valkey that the manifests name. ContainerImagesTest fails if the versions differ.
   containers:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Compose and the small overlays run the first version, and Strimzi runs the second in production.
+        kafka:
+          - apache/kafka:4.2.1
+          - apache/kafka:4.3.0
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -56,7 +64,20 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - run: mvn --batch-mode --no-transfer-progress -T 1 -Pcontainers -Dgroups='any() | none()' -pl libs/service-starter,libs/first-come,order-service,coupon-service -am verify
+      # Without a Docker engine the tests would be skipped, and the job would pass without having tested anything.
+      - run: docker info
+      - run: >-
+          mvn --batch-mode --no-transfer-progress --fail-at-end -T 1 -Pcontainers
+          -Dwinemall.test.image.apache.kafka=${{ matrix.kafka }}
+          -Dgroups='!nightly & !timing' -Dfailsafe.rerunFailingTestsCount=1
+          -pl user-service,product-service,order-service,coupon-service,order-orchestrator,notification-service,gateway
+          -am verify
+      - if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: test-reports-on-containers-${{ strategy.job-index }}
+          path: "**/target/failsafe-reports/"
+          retention-days: 7
 
   # Builds the images and tests the mall in containers.
   images:

@@ -7,22 +7,27 @@ import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/// Containers of the images used on Kubernetes. A system property can name another image.
+/// Containers of the images that the manifests name, which `ContainerImagesTest` checks. A system
+/// property can name another image.
 final class ContainerBackends implements Backends {
+
+    static final String POSTGRES = "postgres:18";
+    static final String KAFKA = "apache/kafka:4.2.1";
+    static final String VALKEY = "valkey/valkey:9";
 
     private static final int REDIS_PORT = 6379;
 
     private final SingletonSupplier<PostgreSQLContainer> postgres =
             started(() ->
-                    new PostgreSQLContainer(image("postgres", "postgres:18"))
+                    new PostgreSQLContainer(image("postgres", POSTGRES))
                             .withUsername("postgres")
                             .withPassword("postgres")
                             .withCommand("postgres", "-c", "max_connections=200"));
     private final SingletonSupplier<KafkaContainer> kafka =
-            started(() -> new KafkaContainer(image("apache/kafka", "apache/kafka:4.2.1")));
+            started(() -> new KafkaContainer(image("apache/kafka", KAFKA)));
     private final SingletonSupplier<GenericContainer<?>> redis =
             started(() ->
-                    new GenericContainer<>(image("valkey/valkey", "valkey/valkey:9"))
+                    new GenericContainer<>(image("valkey/valkey", VALKEY))
                             .withExposedPorts(REDIS_PORT));
 
     @Override
