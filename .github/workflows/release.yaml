@@ -35,7 +35,7 @@ jobs:
           - notification-service
           - gateway
           - all-in-one
-          - outside
+          - simulators
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -73,7 +73,7 @@ jobs:
           push-to-registry: true
           create-storage-record: false
       # Not with sbom-path, which requires a serial number: then no two builds would be the same.
-      - if: matrix.module != 'outside'
+      - if: matrix.module != 'simulators'
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
           subject-name: ${{ steps.image.outputs.name }}

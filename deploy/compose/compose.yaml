@@ -128,10 +128,10 @@ services:
     networks: [mall]
 
   # Simulates Amazon SES (and shows the mails), the factory and the payment provider.
-  outside:
+  simulators:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/outside:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
-    mem_limit: ${WINEMALL_OUTSIDE_MEMORY:-288m}
+    image: ${WINEMALL_REPOSITORY:-winemall}/simulators:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    mem_limit: ${WINEMALL_SIMULATORS_MEMORY:-288m}
     command:
       - --data=/data
       - --listen=0.0.0.0
@@ -147,7 +147,7 @@ services:
     environment:
       WINEMALL_REPLENISHMENT_DELIVERIES_SECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
       WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
-    volumes: [outside:/data]
+    volumes: [simulators:/data]
 
   user-service:
     <<: *service
@@ -172,7 +172,7 @@ services:
     environment:
       <<: *settings
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_PRODUCTS_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_REPLENISHMENT_FACTORY_URL: ${WINEMALL_FACTORY_URL:-http://outside:8090}
+      WINEMALL_REPLENISHMENT_FACTORY_URL: ${WINEMALL_FACTORY_URL:-http://simulators:8090}
       WINEMALL_REPLENISHMENT_DELIVERIES_SECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
 
   order-service:
@@ -182,7 +182,7 @@ services:
     environment:
       <<: [*settings, *redis]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_ORDERS_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_PAYMENTS_PROVIDER_URL: ${WINEMALL_PAYMENTS_URL:-http://outside:8091}
+      WINEMALL_PAYMENTS_PROVIDER_URL: ${WINEMALL_PAYMENTS_URL:-http://simulators:8091}
       WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
       WINEMALL_ORDERS_PAYMENTWINDOW: ${WINEMALL_PAYMENT_WINDOW:-5m}
       WINEMALL_ORDERS_RESERVATIONWINDOW: ${WINEMALL_RESERVATION_WINDOW:-24h}
@@ -216,7 +216,7 @@ services:
       WINEMALL_MAIL_FROM: ${WINEMALL_MAIL_FROM:-WineMall <no-reply@winemall.example>}
       WINEMALL_RESTOCK_SUBSCRIBEOUTOFSTOCK: ${WINEMALL_RESTOCK_NOTICES:-false}
       WINEMALL_MAIL_PERSECOND: ${WINEMALL_MAILS_PER_SECOND:-200}
-      WINEMALL_MAIL_SES_ENDPOINT: ${WINEMALL_SES_ENDPOINT-http://outside:8025}
+      WINEMALL_MAIL_SES_ENDPOINT: ${WINEMALL_SES_ENDPOINT-http://simulators:8025}
       WINEMALL_MAIL_SES_ACCESSKEY: ${WINEMALL_SES_ACCESS_KEY-mailbox}
       WINEMALL_MAIL_SES_SECRETKEY: ${WINEMALL_SES_SECRET_KEY-mailbox}
       WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS: ${WINEMALL_OPERATIONS_ADDRESS:-operations@winemall.example}
@@ -261,5 +261,5 @@ volumes:
   postgres:
   kafka:
   redis:
-  outside:
+  simulators:
   https:

@@ -4,7 +4,7 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 images:
   - {name: ghcr.io/winemall/all-in-one, newTag: "1.0.0"}
-  - {name: ghcr.io/winemall/outside, newTag: "1.0.0"}
+  - {name: ghcr.io/winemall/simulators, newTag: "1.0.0"}
   - {name: ghcr.io/winemall/gateway, newTag: "1.0.0"}
   - {name: ghcr.io/winemall/user-service, newTag: "1.0.0"}
   - {name: ghcr.io/winemall/product-service, newTag: "1.0.0"}

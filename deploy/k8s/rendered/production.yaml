@@ -1,4 +1,4 @@
-# Rendered by ../render from sources afe04bfc3057d5372cc12617b0606710378065bb93a446d597f6afecf264c879
+# Rendered by ../render from sources 6ecee0ea74e801e47f2bf7602a721b70daa6f608b72e52686bb98cea0cc88057
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Rendered by ../render from sources afe04bfc3057d5372cc12617b0606710378065bb93a446d597f6afecf264c879
+# Rendered by ../render from sources 6ecee0ea74e801e47f2bf7602a721b70daa6f608b72e52686bb98cea0cc88057
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -118,18 +118,18 @@ metadata:
 ---
 apiVersion: v1
 data:
-  WINEMALL_POSTGRES_ADDRESS: postgres:5432
+  WINEMALL_MAIL_SES_ENDPOINT: http://simulators:8025
 kind: ConfigMap
 metadata:
-  name: notification-service-database-4h558mg2kf
+  name: notification-service-56f9t96m84
   namespace: winemall
 ---
 apiVersion: v1
 data:
-  WINEMALL_MAIL_SES_ENDPOINT: http://outside:8025
+  WINEMALL_POSTGRES_ADDRESS: postgres:5432
 kind: ConfigMap
 metadata:
-  name: notification-service-gc8dkcb54m
+  name: notification-service-database-4h558mg2kf
   namespace: winemall
 ---
 apiVersion: v1
@@ -150,20 +150,20 @@ metadata:
 ---
 apiVersion: v1
 data:
-  SPRING_DATA_REDIS_HOST: valkey
-  SPRING_DATA_REDIS_PORT: "6379"
-  WINEMALL_PAYMENTS_PROVIDER_URL: http://outside:8091
-kind: ConfigMap
-metadata:
-  name: order-service-cf66g844td
-  namespace: winemall
----
-apiVersion: v1
-data:
   WINEMALL_POSTGRES_ADDRESS: postgres:5432
 kind: ConfigMap
 metadata:
   name: order-service-database-4h558mg2kf
+  namespace: winemall
+---
+apiVersion: v1
+data:
+  SPRING_DATA_REDIS_HOST: valkey
+  SPRING_DATA_REDIS_PORT: "6379"
+  WINEMALL_PAYMENTS_PROVIDER_URL: http://simulators:8091
+kind: ConfigMap
+metadata:
+  name: order-service-k48dtdg526
   namespace: winemall
 ---
 apiVersion: v1
@@ -194,10 +194,10 @@ metadata:
 ---
 apiVersion: v1
 data:
-  WINEMALL_REPLENISHMENT_FACTORY_URL: http://outside:8090
+  WINEMALL_REPLENISHMENT_FACTORY_URL: http://simulators:8090
 kind: ConfigMap
 metadata:
-  name: product-service-425c92998m
+  name: product-service-b8mgg8c2ct
   namespace: winemall
 ---
 apiVersion: v1
@@ -333,28 +333,6 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: outside
-  namespace: winemall
-spec:
-  ports:
-  - appProtocol: http
-    name: mailbox
-    port: 8025
-    targetPort: mailbox
-  - appProtocol: http
-    name: factory
-    port: 8090
-    targetPort: factory
-  - appProtocol: http
-    name: payments
-    port: 8091
-    targetPort: payments
-  selector:
-    app.kubernetes.io/name: outside
----
-apiVersion: v1
-kind: Service
-metadata:
   name: postgres
   namespace: winemall
 spec:
@@ -380,6 +358,28 @@ spec:
   selector:
     app.kubernetes.io/component: service
     app.kubernetes.io/name: product-service
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: simulators
+  namespace: winemall
+spec:
+  ports:
+  - appProtocol: http
+    name: mailbox
+    port: 8025
+    targetPort: mailbox
+  - appProtocol: http
+    name: factory
+    port: 8090
+    targetPort: factory
+  - appProtocol: http
+    name: payments
+    port: 8091
+    targetPort: payments
+  selector:
+    app.kubernetes.io/name: simulators
 ---
 apiVersion: v1
 kind: Service
@@ -739,7 +739,7 @@ spec:
         - configMapRef:
             name: merchant-gkht4d7dmb
         - configMapRef:
-            name: notification-service-gc8dkcb54m
+            name: notification-service-56f9t96m84
         image: ghcr.io/winemall/notification-service:1.0.0
         lifecycle:
           preStop:
@@ -1015,7 +1015,7 @@ spec:
         - configMapRef:
             name: merchant-gkht4d7dmb
         - configMapRef:
-            name: order-service-cf66g844td
+            name: order-service-k48dtdg526
         image: ghcr.io/winemall/order-service:1.0.0
         lifecycle:
           preStop:
@@ -1147,7 +1147,7 @@ spec:
         - configMapRef:
             name: kafka-9245ft4864
         - configMapRef:
-            name: product-service-425c92998m
+            name: product-service-b8mgg8c2ct
         image: ghcr.io/winemall/product-service:1.0.0
         lifecycle:
           preStop:
@@ -1498,108 +1498,6 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: outside
-  namespace: winemall
-spec:
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: outside
-  serviceName: outside
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: outside
-    spec:
-      automountServiceAccountToken: false
-      containers:
-      - args:
-        - --data=/data
-        - --listen=0.0.0.0
-        - --mailbox-port=8025
-        - --factory-port=8090
-        - --deliveries-to=http://gateway:8080/api/factory/deliveries
-        - --payments-port=8091
-        - --notifications-to=http://gateway:8080/api/payments/notifications
-        env:
-        - name: WINEMALL_REPLENISHMENT_DELIVERIES_SECRET
-          valueFrom:
-            secretKeyRef:
-              key: deliveries-secret
-              name: product-service
-        - name: WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET
-          valueFrom:
-            secretKeyRef:
-              key: deliveries-secret
-              name: product-service
-        image: ghcr.io/winemall/outside:1.0.0
-        livenessProbe:
-          httpGet:
-            path: /health
-            port: payments
-          periodSeconds: 10
-          timeoutSeconds: 3
-        name: outside
-        ports:
-        - containerPort: 8025
-          name: mailbox
-        - containerPort: 8090
-          name: factory
-        - containerPort: 8091
-          name: payments
-        readinessProbe:
-          httpGet:
-            path: /health
-            port: payments
-          periodSeconds: 5
-          timeoutSeconds: 3
-        resources:
-          limits:
-            memory: 512Mi
-          requests:
-            cpu: 100m
-            memory: 256Mi
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - ALL
-          readOnlyRootFilesystem: true
-        startupProbe:
-          failureThreshold: 300
-          httpGet:
-            path: /health
-            port: payments
-          periodSeconds: 2
-        volumeMounts:
-        - mountPath: /data
-          name: data
-        - mountPath: /tmp
-          name: tmp
-      enableServiceLinks: false
-      securityContext:
-        fsGroup: 10001
-        runAsGroup: 10001
-        runAsNonRoot: true
-        runAsUser: 10001
-        seccompProfile:
-          type: RuntimeDefault
-      volumes:
-      - emptyDir: {}
-        name: tmp
-  volumeClaimTemplates:
-  - metadata:
-      name: data
-    spec:
-      accessModes:
-      - ReadWriteOnce
-      resources:
-        requests:
-          storage: 1Gi
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
   name: postgres
   namespace: winemall
 spec:
@@ -1739,6 +1637,108 @@ spec:
       resources:
         requests:
           storage: 20Gi
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: simulators
+  namespace: winemall
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: simulators
+  serviceName: simulators
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: simulators
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - --data=/data
+        - --listen=0.0.0.0
+        - --mailbox-port=8025
+        - --factory-port=8090
+        - --deliveries-to=http://gateway:8080/api/factory/deliveries
+        - --payments-port=8091
+        - --notifications-to=http://gateway:8080/api/payments/notifications
+        env:
+        - name: WINEMALL_REPLENISHMENT_DELIVERIES_SECRET
+          valueFrom:
+            secretKeyRef:
+              key: deliveries-secret
+              name: product-service
+        - name: WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET
+          valueFrom:
+            secretKeyRef:
+              key: deliveries-secret
+              name: product-service
+        image: ghcr.io/winemall/simulators:1.0.0
+        livenessProbe:
+          httpGet:
+            path: /health
+            port: payments
+          periodSeconds: 10
+          timeoutSeconds: 3
+        name: simulators
+        ports:
+        - containerPort: 8025
+          name: mailbox
+        - containerPort: 8090
+          name: factory
+        - containerPort: 8091
+          name: payments
+        readinessProbe:
+          httpGet:
+            path: /health
+            port: payments
+          periodSeconds: 5
+          timeoutSeconds: 3
+        resources:
+          limits:
+            memory: 512Mi
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 300
+          httpGet:
+            path: /health
+            port: payments
+          periodSeconds: 2
+        volumeMounts:
+        - mountPath: /data
+          name: data
+        - mountPath: /tmp
+          name: tmp
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+      - emptyDir: {}
+        name: tmp
+  volumeClaimTemplates:
+  - metadata:
+      name: data
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -2378,14 +2378,14 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: from-outside
+  name: from-simulators
   namespace: winemall
 spec:
   ingress:
   - from:
     - podSelector:
         matchLabels:
-          app.kubernetes.io/name: outside
+          app.kubernetes.io/name: simulators
     ports:
     - port: 8080
   podSelector:
@@ -2683,49 +2683,6 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: outside
-  namespace: winemall
-spec:
-  egress:
-  - ports:
-    - port: 8080
-    to:
-    - podSelector:
-        matchLabels:
-          app.kubernetes.io/component: service
-          app.kubernetes.io/name: gateway
-  ingress:
-  - from:
-    - podSelector:
-        matchLabels:
-          app.kubernetes.io/component: service
-          app.kubernetes.io/name: notification-service
-    ports:
-    - port: 8025
-  - from:
-    - podSelector:
-        matchLabels:
-          app.kubernetes.io/component: service
-          app.kubernetes.io/name: product-service
-    ports:
-    - port: 8090
-  - from:
-    - podSelector:
-        matchLabels:
-          app.kubernetes.io/component: service
-          app.kubernetes.io/name: order-service
-    ports:
-    - port: 8091
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/name: outside
-  policyTypes:
-  - Ingress
-  - Egress
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
   name: postgres
   namespace: winemall
 spec:
@@ -2789,6 +2746,49 @@ spec:
     matchLabels:
       app.kubernetes.io/component: service
       app.kubernetes.io/name: product-service
+  policyTypes:
+  - Ingress
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: simulators
+  namespace: winemall
+spec:
+  egress:
+  - ports:
+    - port: 8080
+    to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: gateway
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: notification-service
+    ports:
+    - port: 8025
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: product-service
+    ports:
+    - port: 8090
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: order-service
+    ports:
+    - port: 8091
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: simulators
   policyTypes:
   - Ingress
   - Egress
@@ -2866,7 +2866,7 @@ spec:
     to:
     - podSelector:
         matchLabels:
-          app.kubernetes.io/name: outside
+          app.kubernetes.io/name: simulators
   podSelector:
     matchLabels:
       app.kubernetes.io/component: service
@@ -2886,7 +2886,7 @@ spec:
     to:
     - podSelector:
         matchLabels:
-          app.kubernetes.io/name: outside
+          app.kubernetes.io/name: simulators
   podSelector:
     matchLabels:
       app.kubernetes.io/component: service
@@ -2906,7 +2906,7 @@ spec:
     to:
     - podSelector:
         matchLabels:
-          app.kubernetes.io/name: outside
+          app.kubernetes.io/name: simulators
   podSelector:
     matchLabels:
       app.kubernetes.io/component: service

@@ -1,4 +1,4 @@
-# Rendered by ../render from sources afe04bfc3057d5372cc12617b0606710378065bb93a446d597f6afecf264c879
+# Rendered by ../render from sources 6ecee0ea74e801e47f2bf7602a721b70daa6f608b72e52686bb98cea0cc88057
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -41,7 +41,7 @@ data:
   WINEMALL_AUDIT_SCHEDULE_INTERVAL: 15m
   WINEMALL_KAFKA_SERVERS: kafka:9092
   WINEMALL_LIMITS_TRUSTEDPROXIES: 10.0.0.0/8
-  WINEMALL_MAIL_SES_ENDPOINT: http://outside:8025
+  WINEMALL_MAIL_SES_ENDPOINT: http://simulators:8025
   WINEMALL_MERCHANT_ADDRESS: 1 Sejong-daero, Jung-gu, Seoul
   WINEMALL_MERCHANT_BUSINESSNUMBER: 000-00-00000
   WINEMALL_MERCHANT_EMAIL: shop@winemall.example
@@ -49,13 +49,13 @@ data:
   WINEMALL_MERCHANT_NAME: WineMall
   WINEMALL_MERCHANT_PHONE: 02-0000-0000
   WINEMALL_MERCHANT_REPRESENTATIVE: Jane Roe
-  WINEMALL_PAYMENTS_PROVIDER_URL: http://outside:8091
+  WINEMALL_PAYMENTS_PROVIDER_URL: http://simulators:8091
   WINEMALL_POSTGRES_ADDRESS: postgres:5432
-  WINEMALL_REPLENISHMENT_FACTORY_URL: http://outside:8090
+  WINEMALL_REPLENISHMENT_FACTORY_URL: http://simulators:8090
   WINEMALL_SHOP_URL: http://localhost:8080
 kind: ConfigMap
 metadata:
-  name: shop-2f4924t424
+  name: shop-6hm5df8kh6
   namespace: winemall
 ---
 apiVersion: v1
@@ -106,7 +106,21 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: outside
+  name: postgres
+  namespace: winemall
+spec:
+  clusterIP: None
+  ports:
+  - name: postgres
+    port: 5432
+    targetPort: postgres
+  selector:
+    app.kubernetes.io/name: postgres
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: simulators
   namespace: winemall
 spec:
   ports:
@@ -123,21 +137,7 @@ spec:
     port: 8091
     targetPort: payments
   selector:
-    app.kubernetes.io/name: outside
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: postgres
-  namespace: winemall
-spec:
-  clusterIP: None
-  ports:
-  - name: postgres
-    port: 5432
-    targetPort: postgres
-  selector:
-    app.kubernetes.io/name: postgres
+    app.kubernetes.io/name: simulators
 ---
 apiVersion: v1
 kind: Service
@@ -277,7 +277,7 @@ spec:
               name: notification-service
         envFrom:
         - configMapRef:
-            name: shop-2f4924t424
+            name: shop-6hm5df8kh6
         image: ghcr.io/winemall/all-in-one:1.0.0
         lifecycle:
           preStop:
@@ -464,108 +464,6 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: outside
-  namespace: winemall
-spec:
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: outside
-  serviceName: outside
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: outside
-    spec:
-      automountServiceAccountToken: false
-      containers:
-      - args:
-        - --data=/data
-        - --listen=0.0.0.0
-        - --mailbox-port=8025
-        - --factory-port=8090
-        - --deliveries-to=http://gateway:8080/api/factory/deliveries
-        - --payments-port=8091
-        - --notifications-to=http://gateway:8080/api/payments/notifications
-        env:
-        - name: WINEMALL_REPLENISHMENT_DELIVERIES_SECRET
-          valueFrom:
-            secretKeyRef:
-              key: deliveries-secret
-              name: product-service
-        - name: WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET
-          valueFrom:
-            secretKeyRef:
-              key: deliveries-secret
-              name: product-service
-        image: ghcr.io/winemall/outside:1.0.0
-        livenessProbe:
-          httpGet:
-            path: /health
-            port: payments
-          periodSeconds: 10
-          timeoutSeconds: 3
-        name: outside
-        ports:
-        - containerPort: 8025
-          name: mailbox
-        - containerPort: 8090
-          name: factory
-        - containerPort: 8091
-          name: payments
-        readinessProbe:
-          httpGet:
-            path: /health
-            port: payments
-          periodSeconds: 5
-          timeoutSeconds: 3
-        resources:
-          limits:
-            memory: 512Mi
-          requests:
-            cpu: 100m
-            memory: 256Mi
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - ALL
-          readOnlyRootFilesystem: true
-        startupProbe:
-          failureThreshold: 300
-          httpGet:
-            path: /health
-            port: payments
-          periodSeconds: 2
-        volumeMounts:
-        - mountPath: /data
-          name: data
-        - mountPath: /tmp
-          name: tmp
-      enableServiceLinks: false
-      securityContext:
-        fsGroup: 10001
-        runAsGroup: 10001
-        runAsNonRoot: true
-        runAsUser: 10001
-        seccompProfile:
-          type: RuntimeDefault
-      volumes:
-      - emptyDir: {}
-        name: tmp
-  volumeClaimTemplates:
-  - metadata:
-      name: data
-    spec:
-      accessModes:
-      - ReadWriteOnce
-      resources:
-        requests:
-          storage: 1Gi
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
   name: postgres
   namespace: winemall
 spec:
@@ -709,6 +607,108 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
+  name: simulators
+  namespace: winemall
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: simulators
+  serviceName: simulators
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: simulators
+    spec:
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - --data=/data
+        - --listen=0.0.0.0
+        - --mailbox-port=8025
+        - --factory-port=8090
+        - --deliveries-to=http://gateway:8080/api/factory/deliveries
+        - --payments-port=8091
+        - --notifications-to=http://gateway:8080/api/payments/notifications
+        env:
+        - name: WINEMALL_REPLENISHMENT_DELIVERIES_SECRET
+          valueFrom:
+            secretKeyRef:
+              key: deliveries-secret
+              name: product-service
+        - name: WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET
+          valueFrom:
+            secretKeyRef:
+              key: deliveries-secret
+              name: product-service
+        image: ghcr.io/winemall/simulators:1.0.0
+        livenessProbe:
+          httpGet:
+            path: /health
+            port: payments
+          periodSeconds: 10
+          timeoutSeconds: 3
+        name: simulators
+        ports:
+        - containerPort: 8025
+          name: mailbox
+        - containerPort: 8090
+          name: factory
+        - containerPort: 8091
+          name: payments
+        readinessProbe:
+          httpGet:
+            path: /health
+            port: payments
+          periodSeconds: 5
+          timeoutSeconds: 3
+        resources:
+          limits:
+            memory: 512Mi
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 300
+          httpGet:
+            path: /health
+            port: payments
+          periodSeconds: 2
+        volumeMounts:
+        - mountPath: /data
+          name: data
+        - mountPath: /tmp
+          name: tmp
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+      - emptyDir: {}
+        name: tmp
+  volumeClaimTemplates:
+  - metadata:
+      name: data
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
   name: valkey
   namespace: winemall
 spec:
@@ -847,7 +847,7 @@ spec:
       - postgres
       - kafka
       - valkey
-      - outside
+      - simulators
   policyTypes:
   - Ingress
 ---
@@ -897,25 +897,6 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: outside
-  namespace: winemall
-spec:
-  egress:
-  - ports:
-    - port: 8080
-    to:
-    - podSelector:
-        matchLabels:
-          app.kubernetes.io/name: all-in-one
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/name: outside
-  policyTypes:
-  - Egress
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
   name: shop
   namespace: winemall
 spec:
@@ -945,14 +926,14 @@ spec:
     to:
     - podSelector:
         matchLabels:
-          app.kubernetes.io/name: outside
+          app.kubernetes.io/name: simulators
   ingress:
   - from:
     - namespaceSelector: {}
       podSelector: {}
     - podSelector:
         matchLabels:
-          app.kubernetes.io/name: outside
+          app.kubernetes.io/name: simulators
     ports:
     - port: 8080
   podSelector:
@@ -960,4 +941,23 @@ spec:
       app.kubernetes.io/name: all-in-one
   policyTypes:
   - Ingress
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: simulators
+  namespace: winemall
+spec:
+  egress:
+  - ports:
+    - port: 8080
+    to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/name: all-in-one
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: simulators
+  policyTypes:
   - Egress

@@ -30,14 +30,14 @@ configMapGenerator:
       - WINEMALL_MERCHANT_MAILORDERNUMBER=2026-Seoul-0000
   - name: notification-service
     literals:
-      - WINEMALL_MAIL_SES_ENDPOINT=http://outside:8025
+      - WINEMALL_MAIL_SES_ENDPOINT=http://simulators:8025
   - name: order-service
     behavior: merge
     literals:
-      - WINEMALL_PAYMENTS_PROVIDER_URL=http://outside:8091
+      - WINEMALL_PAYMENTS_PROVIDER_URL=http://simulators:8091
   - name: product-service
     literals:
-      - WINEMALL_REPLENISHMENT_FACTORY_URL=http://outside:8090
+      - WINEMALL_REPLENISHMENT_FACTORY_URL=http://simulators:8090
   - name: user-service-database
     literals:
       - WINEMALL_POSTGRES_ADDRESS=postgres:5432

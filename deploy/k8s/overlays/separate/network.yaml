@@ -130,10 +130,10 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: outside
+  name: simulators
 spec:
   podSelector:
-    matchLabels: {app.kubernetes.io/name: outside}
+    matchLabels: {app.kubernetes.io/name: simulators}
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
@@ -162,7 +162,7 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: from-outside
+  name: from-simulators
 spec:
   podSelector:
     matchLabels: {app.kubernetes.io/name: gateway, app.kubernetes.io/component: service}
@@ -170,7 +170,7 @@ spec:
   ingress:
     - from:
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: outside}
+            matchLabels: {app.kubernetes.io/name: simulators}
       ports:
         - {port: 8080}
 ---
@@ -185,7 +185,7 @@ spec:
   egress:
     - to:
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: outside}
+            matchLabels: {app.kubernetes.io/name: simulators}
       ports:
         - {port: 8025}
 ---
@@ -200,7 +200,7 @@ spec:
   egress:
     - to:
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: outside}
+            matchLabels: {app.kubernetes.io/name: simulators}
       ports:
         - {port: 8090}
 ---
@@ -215,6 +215,6 @@ spec:
   egress:
     - to:
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: outside}
+            matchLabels: {app.kubernetes.io/name: simulators}
       ports:
         - {port: 8091}

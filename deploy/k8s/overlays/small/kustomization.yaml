@@ -21,7 +21,7 @@ configMapGenerator:
       # Proxies whose X-Forwarded-For is trusted: the network of the Ingress's pods.
       - WINEMALL_LIMITS_TRUSTEDPROXIES=10.0.0.0/8
       - WINEMALL_ADMIN_EMAIL=admin@winemall.example
-      - WINEMALL_MAIL_SES_ENDPOINT=http://outside:8025
+      - WINEMALL_MAIL_SES_ENDPOINT=http://simulators:8025
       # The forwarded port of README.md; with an Ingress controller, the host of door.yaml.
       - WINEMALL_SHOP_URL=http://localhost:8080
       - WINEMALL_MERCHANT_NAME=WineMall
@@ -31,8 +31,8 @@ configMapGenerator:
       - WINEMALL_MERCHANT_EMAIL=shop@winemall.example
       - WINEMALL_MERCHANT_BUSINESSNUMBER=000-00-00000
       - WINEMALL_MERCHANT_MAILORDERNUMBER=2026-Seoul-0000
-      - WINEMALL_PAYMENTS_PROVIDER_URL=http://outside:8091
-      - WINEMALL_REPLENISHMENT_FACTORY_URL=http://outside:8090
+      - WINEMALL_PAYMENTS_PROVIDER_URL=http://simulators:8091
+      - WINEMALL_REPLENISHMENT_FACTORY_URL=http://simulators:8090
       - WINEMALL_AUDIT_SCHEDULE_INTERVAL=15m
 patches:
   # These are for services in pods of their own.

@@ -12,7 +12,7 @@ spec:
         - namespaceSelector: {}
           podSelector: {}
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: outside}
+            matchLabels: {app.kubernetes.io/name: simulators}
       ports:
         - {port: 8080}
   egress:
@@ -33,7 +33,7 @@ spec:
         - {port: 6379}
     - to:
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: outside}
+            matchLabels: {app.kubernetes.io/name: simulators}
       ports:
         - {port: 8025}
         - {port: 8090}
@@ -46,7 +46,7 @@ metadata:
 spec:
   podSelector:
     matchExpressions:
-      - {key: app.kubernetes.io/name, operator: In, values: [postgres, kafka, valkey, outside]}
+      - {key: app.kubernetes.io/name, operator: In, values: [postgres, kafka, valkey, simulators]}
   policyTypes: [Ingress]
   ingress:
     - from:
@@ -79,10 +79,10 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: outside
+  name: simulators
 spec:
   podSelector:
-    matchLabels: {app.kubernetes.io/name: outside}
+    matchLabels: {app.kubernetes.io/name: simulators}
   policyTypes: [Egress]
   egress:
     - to:

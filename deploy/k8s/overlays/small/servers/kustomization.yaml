@@ -5,7 +5,7 @@ resources:
   - ../../../valkey
   - door.yaml
   - kafka.yaml
-  - outside.yaml
+  - simulators.yaml
   - postgres.yaml
 configMapGenerator:
   - name: postgres-databases

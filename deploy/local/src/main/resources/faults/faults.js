@@ -27,7 +27,7 @@ const STATES = {
 
 const NAMES = {
   'all-in-one': t('all services', '모든 서비스'),
-  outside: t('factory and mailbox', '공장과 메일함'),
+  simulators: t('factory and mailbox', '공장과 메일함'),
   payments: t('payment provider', '결제 회사'),
 };
 

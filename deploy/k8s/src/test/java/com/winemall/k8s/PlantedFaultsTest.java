@@ -78,13 +78,13 @@ class PlantedFaultsTest {
                         it -> {
                             container(it, "Deployment", "gateway", "/ports/0")
                                     .put("containerPort", 8089);
-                            it.remove(it.the("NetworkPolicy", "from-outside"));
-                            ((ArrayNode) it.the("NetworkPolicy", "outside").at("/spec/egress"))
+                            it.remove(it.the("NetworkPolicy", "from-simulators"));
+                            ((ArrayNode) it.the("NetworkPolicy", "simulators").at("/spec/egress"))
                                     .removeAll();
                             // Both name the gateway.
                             var arguments =
                                     (ArrayNode)
-                                            it.the("StatefulSet", "outside")
+                                            it.the("StatefulSet", "simulators")
                                                     .at(CONTAINER + "/args");
                             arguments.remove(6);
                             arguments.remove(4);
@@ -190,7 +190,7 @@ class PlantedFaultsTest {
                         it -> {
                             settings(it, "order-service").remove("WINEMALL_PAYMENTS_PROVIDER_URL");
                             it.remove(it.the("NetworkPolicy", "to-the-payment-provider"));
-                            ((ArrayNode) it.the("NetworkPolicy", "outside").at("/spec/ingress"))
+                            ((ArrayNode) it.the("NetworkPolicy", "simulators").at("/spec/ingress"))
                                     .remove(2);
                         },
                         "Deployment/order-service leaves winemall.payments.provider.url at http://127.0.0.1:8091, which is its own machine"),
@@ -263,9 +263,9 @@ class PlantedFaultsTest {
                         "an unknown image",
                         "separate",
                         it ->
-                                container(it, "StatefulSet", "outside", "")
+                                container(it, "StatefulSet", "simulators", "")
                                         .put("image", "ghcr.io/winemall/inside:1.0.0"),
-                        "StatefulSet/outside runs ghcr.io/winemall/inside, which is not built here"),
+                        "StatefulSet/simulators runs ghcr.io/winemall/inside, which is not built here"),
                 fault(
                         "another service's image",
                         "separate",
@@ -302,12 +302,12 @@ class PlantedFaultsTest {
                         "a call without an egress policy",
                         "separate",
                         it -> it.remove(it.the("NetworkPolicy", "to-the-mailbox")),
-                        "Deployment/notification-service asks StatefulSet/outside on 8025, and no policy lets it send that"),
+                        "Deployment/notification-service asks StatefulSet/simulators on 8025, and no policy lets it send that"),
                 fault(
                         "a call without an ingress policy",
                         "separate",
-                        it -> it.remove(it.the("NetworkPolicy", "from-outside")),
-                        "StatefulSet/outside asks Deployment/gateway on 8080, and no policy lets that be heard"),
+                        it -> it.remove(it.the("NetworkPolicy", "from-simulators")),
+                        "StatefulSet/simulators asks Deployment/gateway on 8080, and no policy lets that be heard"),
                 fault(
                         "a service that may not ask itself",
                         "separate",
@@ -322,7 +322,7 @@ class PlantedFaultsTest {
                         "separate",
                         it ->
                                 ((ArrayNode)
-                                                it.the("NetworkPolicy", "from-outside")
+                                                it.the("NetworkPolicy", "from-simulators")
                                                         .at("/spec/ingress/0/from"))
                                         .addObject()
                                         .putObject("podSelector")
@@ -347,8 +347,8 @@ class PlantedFaultsTest {
                                                 "WINEMALL_REPLENISHMENT_FACTORY_URL",
                                                 "http://factory:8090"),
                         "Deployment/product-service asks factory, which is unknown",
-                        "Deployment/product-service may be heard by StatefulSet/outside on 8090, and does not ask it",
-                        "Deployment/product-service may send to StatefulSet/outside on 8090, and does not ask it"),
+                        "Deployment/product-service may be heard by StatefulSet/simulators on 8090, and does not ask it",
+                        "Deployment/product-service may send to StatefulSet/simulators on 8090, and does not ask it"),
                 fault(
                         "no default policy",
                         "separate",

@@ -207,7 +207,7 @@ public final class CrowdBench {
         var after = Costs.now(parts);
         long mall =
                 after.parts().keySet().stream()
-                        .filter(part -> !Meter.OUTSIDE.contains(part))
+                        .filter(part -> !Meter.NOT_THE_MALL.contains(part))
                         .mapToLong(part -> after.since(before, part).toMillis())
                         .sum();
         double millis = now() - began;

@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
 final class Meter {
 
     /// Simulators and the fault panel, which do not count as the mall's CPU time.
-    static final Set<String> OUTSIDE = Set.of("outside", "payments", Parts.FAULT_PANEL);
+    static final Set<String> NOT_THE_MALL = Set.of("simulators", "payments", Parts.FAULT_PANEL);
 
     private final Parts parts;
     private final Load load;
@@ -38,7 +38,7 @@ final class Meter {
         var perPart = new StringBuilder();
         for (var part : after.parts().keySet()) {
             var cpu = after.since(before, part);
-            if (!OUTSIDE.contains(part)) {
+            if (!NOT_THE_MALL.contains(part)) {
                 server = server.plus(cpu);
             }
             perPart.append(
@@ -46,7 +46,7 @@ final class Meter {
                             .formatted(
                                     part,
                                     perThousand(cpu, result),
-                                    OUTSIDE.contains(part) ? "  (not the mall's)" : ""));
+                                    NOT_THE_MALL.contains(part) ? "  (not the mall's)" : ""));
         }
         out.printf(
                 """

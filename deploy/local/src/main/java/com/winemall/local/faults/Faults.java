@@ -106,7 +106,7 @@ final class Faults {
         var faults =
                 switch (name) {
                     case "kafka" -> List.of(Fault.KILL, Fault.CUT_OFF);
-                    case "outside" ->
+                    case "simulators" ->
                             List.of(
                                     Fault.KILL,
                                     isFactorySlow() ? Fault.FAST_FACTORY : Fault.SLOW_FACTORY);

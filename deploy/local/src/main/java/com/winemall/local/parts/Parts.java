@@ -37,7 +37,7 @@ public final class Parts {
     private static final int KAFKA_CONTROLLER_PORT = 19093;
 
     /// The simulators of SES and the factory.
-    private static final String OUTSIDE = "outside";
+    private static final String SIMULATORS = "simulators";
 
     private static final String PAYMENTS = "payments";
 
@@ -68,7 +68,7 @@ public final class Parts {
                         kafka(),
                         redis(),
                         simulators(
-                                OUTSIDE,
+                                SIMULATORS,
                                 List.of(MAILBOX_PORT, FACTORY_PORT),
                                 "--mailbox-port=" + MAILBOX_PORT,
                                 "--feedback-to=" + gateway + "/api/ses/notifications",
@@ -276,7 +276,7 @@ public final class Parts {
     private boolean isRunning(String module) {
         var names =
                 switch (module) {
-                    case Programs.SIMULATORS -> List.of(OUTSIDE, PAYMENTS);
+                    case Programs.SIMULATORS -> List.of(SIMULATORS, PAYMENTS);
                     case Programs.ALL_IN_ONE -> scalable();
                     default -> List.of(module);
                 };

@@ -81,7 +81,8 @@ class FaultPanelTest {
         assertThat(administrator.statusCode()).isEqualTo(200);
         assertThat(JsonMapper.shared().readTree(administrator.body()).get("processes"))
                 .extracting(process -> process.get("name").asString())
-                .containsExactly("postgres", "kafka", "redis", "outside", "payments", "all-in-one");
+                .containsExactly(
+                        "postgres", "kafka", "redis", "simulators", "payments", "all-in-one");
     }
 
     @Test

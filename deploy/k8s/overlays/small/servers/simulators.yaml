@@ -2,10 +2,10 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: outside
+  name: simulators
 spec:
   selector:
-    app.kubernetes.io/name: outside
+    app.kubernetes.io/name: simulators
   ports:
     - {name: mailbox, port: 8025, targetPort: mailbox, appProtocol: http}
     - {name: factory, port: 8090, targetPort: factory, appProtocol: http}
@@ -14,17 +14,17 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: outside
+  name: simulators
 spec:
-  serviceName: outside
+  serviceName: simulators
   replicas: 1
   selector:
     matchLabels:
-      app.kubernetes.io/name: outside
+      app.kubernetes.io/name: simulators
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: outside
+        app.kubernetes.io/name: simulators
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -35,8 +35,8 @@ spec:
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
       containers:
-        - name: outside
-          image: ghcr.io/winemall/outside
+        - name: simulators
+          image: ghcr.io/winemall/simulators
           args:
             - --data=/data
             - --listen=0.0.0.0
