@@ -197,22 +197,24 @@
       </dependency>
       <dependency>
         <groupId>com.winemall</groupId>
-        <artifactId>tokens</artifactId><version>${project.version}</version></dependency>
-    <dependency>
-      <groupId>com.winemall</groupId>
-      <artifactId>spreadsheets</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.modulith</groupId>
-      <artifactId>spring-modulith-api</artifactId>
-      <version>${spring-modulith.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.modulith</groupId>
-      <artifactId>spring-modulith-core</artifactId>
-      <version>${spring-modulith.version}</version>
-    </dependency>
+        <artifactId>tokens</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.winemall</groupId>
+        <artifactId>spreadsheets</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.modulith</groupId>
+        <artifactId>spring-modulith-api</artifactId>
+        <version>${spring-modulith.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.modulith</groupId>
+        <artifactId>spring-modulith-core</artifactId>
+        <version>${spring-modulith.version}</version>
+      </dependency>
       <dependency>
         <!-- Its default sender is OkHttp, which is Kotlin; the JDK's client sends as well. Metrics are scraped, not pushed. -->
         <groupId>org.springframework.boot</groupId>

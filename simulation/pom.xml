@@ -88,7 +88,7 @@
                   <parseSurefireArgLine>false</parseSurefireArgLine>
                   <targetClasses>
                     <class>com.winemall.order.orders.core.*</class>
-<class>com.winemall.order.sales.core.*</class>
+                    <class>com.winemall.order.sales.core.*</class>
                     <class>com.winemall.orchestrator.saga.Decider</class>
                     <class>com.winemall.orchestrator.saga.PlaceOrderSaga</class>
                     <class>com.winemall.orchestrator.saga.SagaDefinition</class>
@@ -97,9 +97,9 @@
                     <class>com.winemall.product.stock.Allotment</class>
                     <class>com.winemall.product.stock.Allotments</class>
                     <class>com.winemall.product.stock.Earmark</class>
-<class>com.winemall.product.stock.Earmarks</class>
-<class>com.winemall.product.stock.EventStock</class>
-<class>com.winemall.product.stock.Hold</class>
+                    <class>com.winemall.product.stock.Earmarks</class>
+                    <class>com.winemall.product.stock.EventStock</class>
+                    <class>com.winemall.product.stock.Hold</class>
                     <class>com.winemall.product.stock.Hold$*</class>
                     <class>com.winemall.product.stock.OrderHolds</class>
                     <class>com.winemall.product.stock.ReservationQueue</class>
@@ -114,7 +114,7 @@
                     <class>*Test</class>
                     <class>*Test$*</class>
                     <class>*.StoredOrder</class>
-<class>*.StoredSale</class>
+                    <class>*.StoredSale</class>
                   </excludedClasses>
                   <!-- The unit tests of these classes kill mutants, too. -->
                   <additionalClasspathElements>

@@ -1,7 +1,5 @@
 package com.winemall.order;
 
-import org.springframework.context.annotation.Import;
-import com.winemall.starter.notifications.PostgresNotifications;
 import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderTimes;
@@ -12,6 +10,7 @@ import com.winemall.settings.Retention;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.Trial;
+import com.winemall.starter.notifications.PostgresNotifications;
 import com.winemall.starter.security.AccessRules;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.boot.SpringApplication;
@@ -19,6 +18,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpMethod;
 
 @SpringBootApplication

@@ -1,30 +1,29 @@
 package com.winemall.order;
 
-import com.winemall.tokens.Grade;
-import com.winemall.firstcome.Lottery;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
-import org.junit.jupiter.api.Test;
-import com.winemall.firstcome.Wave;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.ANNOTATIONS;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
-import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import com.tngtech.archunit.core.domain.JavaClass;
-import org.springframework.modulith.core.ApplicationModules;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import com.winemall.firstcome.Lottery;
+import com.winemall.firstcome.Wave;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.Sales;
 import com.winemall.test.ArchitectureRules;
+import com.winemall.tokens.Grade;
+import org.junit.jupiter.api.Test;
+import org.springframework.modulith.core.ApplicationModules;
 
 @AnalyzeClasses(packages = "com.winemall.order", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -50,19 +49,50 @@ class ArchitectureTest {
                             "java.util..",
                             "org.jspecify..",
                             "com.fasterxml.jackson.annotation",
-                            "org.springframework.boot.context.properties..", "org.springframework.modulith");
+                            "org.springframework.boot.context.properties..",
+                            "org.springframework.modulith");
 
     @ArchTest
-    static final ArchRule THE_CORE_OF_SALES_IS_PLAIN_JAVA = classes().that().resideInAPackage("com.winemall.order.sales.core").should().onlyDependOnClassesThat(
-            resideInAnyPackage("com.winemall.order.*.core", "com.winemall.contracts..", "java.lang..", "java.time..", "java.util..")
-                    .or(ANNOTATIONS)
-                    .or(JavaClass.Predicates.belongToAnyOf(Grade.class, Lottery.class, Wave.class)));
+    static final ArchRule THE_CORE_OF_SALES_IS_PLAIN_JAVA =
+            classes()
+                    .that()
+                    .resideInAPackage("com.winemall.order.sales.core")
+                    .should()
+                    .onlyDependOnClassesThat(
+                            resideInAnyPackage(
+                                            "com.winemall.order.*.core",
+                                            "com.winemall.contracts..",
+                                            "java.lang..",
+                                            "java.time..",
+                                            "java.util..",
+                                            "org.jspecify..",
+                                            "jakarta.validation.constraints",
+                                            "com.fasterxml.jackson.annotation",
+                                            "org.springframework.boot.context.properties..",
+                                            "org.springframework.validation.annotation")
+                                    .or(
+                                            JavaClass.Predicates.belongToAnyOf(
+                                                    Grade.class, Lottery.class, Wave.class)));
 
     @ArchTest
-    static final ArchRule ONLY_ORDER_BATCHES_WRITES_ORDERS = noClasses().that().doNotBelongToAnyOf(OrderBatches.class).should().callMethodWhere(target(owner(type(Orders.class))).and(target(nameMatching("insert|update|lock.*"))));
+    static final ArchRule ONLY_ORDER_BATCHES_WRITES_ORDERS =
+            noClasses()
+                    .that()
+                    .doNotBelongToAnyOf(OrderBatches.class)
+                    .should()
+                    .callMethodWhere(
+                            target(owner(type(Orders.class)))
+                                    .and(target(nameMatching("insert|update|lock.*"))));
 
     @ArchTest
-    static final ArchRule ONLY_SALE_CHANGES_WRITES_SALES = noClasses().that().doNotBelongToAnyOf(SaleChanges.class).should().callMethodWhere(target(owner(type(Sales.class))).and(target(nameMatching("store|lock.*"))));
+    static final ArchRule ONLY_SALE_CHANGES_WRITES_SALES =
+            noClasses()
+                    .that()
+                    .doNotBelongToAnyOf(SaleChanges.class)
+                    .should()
+                    .callMethodWhere(
+                            target(owner(type(Sales.class)))
+                                    .and(target(nameMatching("store|lock.*"))));
 
     /// A module uses only the modules that its `package-info` allows, and only their API.
     @Test

@@ -1,7 +1,7 @@
 package com.winemall.order;
 
-import com.winemall.order.sales.KnownMembers;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.sales.KnownMembers;
 import com.winemall.starter.secret.LocalMall;
 import com.winemall.test.ServiceTest;
 import java.lang.annotation.ElementType;
@@ -21,7 +21,7 @@ import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.TestPropertySource;
 
 /// Starts the service with the settings of the local mall, once for all tests. The payment provider
-/// records all calls,   and timers run often.
+/// records all calls, and timers run often.
 ///
 /// No saga answers most orders, so their events are repeated only after an hour. A test of that
 /// repetition moves `due_at` back by an hour.
@@ -77,7 +77,5 @@ public @interface OrderServiceTest {
         KnownMembers knownMembers() {
             return new KnownMembers();
         }
-
-        
     }
 }

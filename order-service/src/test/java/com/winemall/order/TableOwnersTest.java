@@ -1,24 +1,24 @@
 package com.winemall.order;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.function.Function;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
 
 /// Each table belongs to one module, and the SQL of other modules must not name it (ADR 54).
 class TableOwnersTest {
@@ -26,19 +26,44 @@ class TableOwnersTest {
     private static final Path SOURCES = Path.of("src/main/java/com/winemall/order");
     private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
 
-    /// The view `sale_order` is what orders offer to sales. The tables of `libs/first-come` belong to
-    /// sales.
-    private static final Map<String, List<String>> TABLES = Map.of(
-            "orders", List.of("customer_order", "payment", "payment_extension", "order_reduction", "refund", "dispute", "returned_money", "former_customer"),
-            "sales", List.of("sale", "sale_order", "wish", "allocation_share", "allocation_log", "event_entry", "order_review", "pool", "pool_second", "place", "lottery"),
-            "payments", List.of("payment_difference", "payment_reconciliation"),
-            "fulfilment", List.of("withdrawal", "forgotten_address"),
-            "shop", List.of("holiday_plan"));
+    /// The view `sale_order` is what orders offer to sales. The tables of `libs/first-come` belong
+    /// to sales.
+    private static final Map<String, List<String>> TABLES =
+            Map.of(
+                    "orders",
+                            List.of(
+                                    "customer_order",
+                                    "payment",
+                                    "payment_extension",
+                                    "order_reduction",
+                                    "refund",
+                                    "dispute",
+                                    "returned_money",
+                                    "former_customer"),
+                    "sales",
+                            List.of(
+                                    "sale",
+                                    "sale_order",
+                                    "wish",
+                                    "allocation_share",
+                                    "allocation_log",
+                                    "event_entry",
+                                    "order_review",
+                                    "pool",
+                                    "pool_second",
+                                    "place",
+                                    "lottery"),
+                    "payments", List.of("payment_difference", "payment_reconciliation"),
+                    "fulfilment", List.of("withdrawal", "forgotten_address"),
+                    "shop", List.of("holiday_plan"));
 
-    private static final Pattern STRING = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+    private static final Pattern STRING =
+            Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
     private static final Pattern READ = Pattern.compile("\\b(?:from|join)\\s+(\\w+)");
-    private static final Pattern WRITTEN = Pattern.compile("\\b(?:insert into|update|delete from)\\s+(\\w+)");
-    private static final Pattern MAPPED = Pattern.compile("(?:SqlTable<\\w*>\\(\\s*|@Table\\(name = )\"(\\w+)\"");
+    private static final Pattern WRITTEN =
+            Pattern.compile("\\b(?:insert into|update|delete from)\\s+(\\w+)");
+    private static final Pattern MAPPED =
+            Pattern.compile("(?:SqlTable<\\w*>\\(\\s*|@Table\\(name = )\"(\\w+)\"");
 
     @Test
     void no_module_names_a_table_of_another_one() throws IOException {
@@ -54,18 +79,34 @@ class TableOwnersTest {
 
     @Test
     void planted_faults_are_found() {
-        assertThat(violations(Path.of("sales/A.java"), "sql(\"select 1 from sale join customer_order using (id)\")")).containsExactly("A.java of sales reads customer_order");
-        assertThat(violations(Path.of("payments/B.java"), "new SqlTable<>(\n\"refund\", \"id\"")).containsExactly("B.java of payments writes refund");
-        assertThat(violations(Path.of("backoffice/C.java"), "\"\"\"\nupdate wish set granted = 1 from sale\"\"\"")).containsExactly("C.java of backoffice writes wish");
-        assertThat(violations(Path.of("orders/D.java"), "\"update customer_order set hold = null\"")).containsExactly("D.java of orders writes customer_order");
+        assertThat(
+                        violations(
+                                Path.of("sales/A.java"),
+                                "sql(\"select 1 from sale join customer_order using (id)\")"))
+                .containsExactly("A.java of sales reads customer_order");
+        assertThat(violations(Path.of("payments/B.java"), "new SqlTable<>(\n\"refund\", \"id\""))
+                .containsExactly("B.java of payments writes refund");
+        assertThat(
+                        violations(
+                                Path.of("backoffice/C.java"),
+                                "\"\"\"\nupdate wish set granted = 1 from sale\"\"\""))
+                .containsExactly("C.java of backoffice writes wish");
+        assertThat(
+                        violations(
+                                Path.of("orders/D.java"),
+                                "\"update customer_order set hold = null\""))
+                .containsExactly("D.java of orders writes customer_order");
     }
 
     @Test
     void every_table_has_an_owner() throws IOException {
         Set<String> tables = new TreeSet<>();
-        var change = Pattern.compile("(create|drop) (?:table|view) (\\w+)|alter table (\\w+) rename to (\\w+)");
+        var change =
+                Pattern.compile(
+                        "(create|drop) (?:table|view) (\\w+)|alter table (\\w+) rename to (\\w+)");
         try (var files = Files.list(MIGRATIONS)) {
-            for (var file : files.sorted(Comparator.comparingInt(TableOwnersTest::version)).toList()) {
+            for (var file :
+                    files.sorted(Comparator.comparingInt(TableOwnersTest::version)).toList()) {
                 change.matcher(Files.readString(file)).results().forEach(it -> apply(it, tables));
             }
         }
@@ -92,11 +133,21 @@ class TableOwnersTest {
     private static List<String> violations(Path file, String source) {
         var module = file.getName(0).toString();
         var name = file.getFileName() + " of " + module;
-        var sql = STRING.matcher(source).results().map(MatchResult::group).collect(Collectors.joining(" "));
-        Predicate<String> isForeign = table -> ownerOf(table).filter(owner -> !owner.equals(module)).isPresent();
+        var sql =
+                STRING.matcher(source)
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining(" "));
+        Predicate<String> isForeign =
+                table -> ownerOf(table).filter(owner -> !owner.equals(module)).isPresent();
         return Stream.of(
-                        tables(READ, sql).filter(isForeign).filter(_ -> !module.equals("backoffice")).map(it -> name + " reads " + it),
-                        tables(WRITTEN, sql).filter(isForeign.or("customer_order"::equals)).map(it -> name + " writes " + it),
+                        tables(READ, sql)
+                                .filter(isForeign)
+                                .filter(_ -> !module.equals("backoffice"))
+                                .map(it -> name + " reads " + it),
+                        tables(WRITTEN, sql)
+                                .filter(isForeign.or("customer_order"::equals))
+                                .map(it -> name + " writes " + it),
                         tables(MAPPED, source).filter(isForeign).map(it -> name + " writes " + it))
                 .flatMap(Function.identity())
                 .toList();
@@ -107,6 +158,9 @@ class TableOwnersTest {
     }
 
     private static Optional<String> ownerOf(String table) {
-        return TABLES.entrySet().stream().filter(it -> it.getValue().contains(table)).map(Map.Entry::getKey).findAny();
+        return TABLES.entrySet().stream()
+                .filter(it -> it.getValue().contains(table))
+                .map(Map.Entry::getKey)
+                .findAny();
     }
 }

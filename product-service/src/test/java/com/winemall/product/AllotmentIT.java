@@ -179,15 +179,15 @@ class AllotmentIT {
     }
 
     @Test
-    void the_rest_of_an_event_goes_to_its_heir_once_and_not_to_the_queue() {
+    void the_rest_of_an_event_goes_to_the_other_sale_once_and_not_to_the_queue() {
         var wine = wines.add(10);
-        var heir = new EventId(UUID.randomUUID());
-        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(heir, wine, 4, 1)));
+        var transferTo = new EventId(UUID.randomUUID());
+        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(transferTo, wine, 4, 1)));
         handler.handle(
                 List.of(
                         reserveOrQueue(
                                 anOrder(), null, Instant.now().plusSeconds(600), units(wine, 1))));
-        var command = new ReturnAllotment(returnAllotment(event).commandId(), event, heir);
+        var command = new ReturnAllotment(returnAllotment(event).commandId(), event, transferTo);
 
         var first = handler.handle(List.of(command)).getFirst().message();
         var repeated = handler.handle(List.of(command)).getFirst().message();
@@ -199,15 +199,16 @@ class AllotmentIT {
     }
 
     @Test
-    void the_rest_goes_on_sale_if_the_heir_has_ended() {
+    void the_rest_goes_on_sale_if_the_other_sale_has_ended() {
         var wine = wines.add(10);
-        var heir = new EventId(UUID.randomUUID());
-        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(heir, wine, 4, 1)));
+        var transferTo = new EventId(UUID.randomUUID());
+        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(transferTo, wine, 4, 1)));
 
         handler.handle(
                 List.of(
-                        returnAllotment(heir),
-                        new ReturnAllotment(returnAllotment(event).commandId(), event, heir)));
+                        returnAllotment(transferTo),
+                        new ReturnAllotment(
+                                returnAllotment(event).commandId(), event, transferTo)));
 
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }

@@ -1,9 +1,9 @@
 package com.winemall.simulation;
 
-import com.winemall.order.sales.core.SaleKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
+import com.winemall.order.sales.core.SaleKind;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -18,12 +18,32 @@ class SaleSimulation {
 
     @Test
     void no_unit_of_a_release_is_promised_twice_and_none_is_lost() {
-        simulate(SaleKind.RELEASE, "ADMISSION PAID", "ADMISSION ENDED", "WISH PAID", "WISH ENDED", "EventCalledOff", "deleted");
+        simulate(
+                SaleKind.RELEASE,
+                "ADMISSION PAID",
+                "ADMISSION ENDED",
+                "WISH PAID",
+                "WISH ENDED",
+                "EventCalledOff",
+                "deleted");
     }
 
     @Test
     void no_unit_of_an_allocation_is_promised_twice_and_none_is_lost() {
-        simulate(SaleKind.ALLOCATION, "SHARE PAID", "SHARE ENDED", "WISH PAID", "WISH ENDED", "STAFF PAID", "STAFF ENDED", "AllocationOffered", "AllocationEnding", "AllocationWithdrawn", "WishNotGranted", "EventCalledOff", "deleted");
+        simulate(
+                SaleKind.ALLOCATION,
+                "SHARE PAID",
+                "SHARE ENDED",
+                "WISH PAID",
+                "WISH ENDED",
+                "STAFF PAID",
+                "STAFF ENDED",
+                "AllocationOffered",
+                "AllocationEnding",
+                "AllocationWithdrawn",
+                "WishNotGranted",
+                "EventCalledOff",
+                "deleted");
     }
 
     private static void simulate(SaleKind kind, String... expected) {
@@ -36,8 +56,7 @@ class SaleSimulation {
 
         // What never occurs is not tested.
         if (SEEDS >= SEEDS_DEFAULT) {
-            assertThat(happened)
-                    .containsExactlyInAnyOrder(expected);
+            assertThat(happened).containsExactlyInAnyOrder(expected);
         }
     }
 

@@ -1,14 +1,5 @@
 package com.winemall.simulation;
 
-import com.winemall.order.sales.core.LockedSale;
-import com.winemall.order.sales.core.LockedShare;
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.order.sales.core.Placing;
-import com.winemall.order.sales.core.Safeguards;
-import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.core.SaleKind;
-import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.SaleStatus;
 import static com.winemall.simulation.SimulatedStock.EVENT;
 import static com.winemall.simulation.SimulatedStock.WINE;
 
@@ -22,10 +13,19 @@ import com.winemall.orchestrator.saga.Decider;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.order.sales.core.Placing;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Duration;
@@ -38,11 +38,10 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
-/// One simulated release or allocation with one seed. Customers enter, wish, pay, cancel or sleep. The
-/// merchant changes, closes, cancels or deletes the sale, and strangers order the same wine, during
-/// all kinds of failures.
+/// One simulated release or allocation with one seed. Customers enter, wish, pay, cancel or sleep.
+/// The merchant changes, closes, cancels or deletes the sale, and strangers order the same wine,
+/// during all kinds of failures.
 final class SaleWorld {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
@@ -71,14 +70,22 @@ final class SaleWorld {
         var decider = new Decider(World.TIMES, new ChargeSettings(1));
         orchestrator = new SimulatedOrchestrator(network, skew(), decider, stock, coupons, orders);
         var plan =
-                new SalePlan("Spring",
+                new SalePlan(
+                        "Spring",
                         WINE,
                         3 + random.nextInt(6),
                         null,
                         START.plus(network.some(20_000)),
-                        START.plusSeconds(60 + random.nextInt(120)), 3, false, null, List.of(), null, Safeguards.NONE);
+                        START.plusSeconds(60 + random.nextInt(120)),
+                        3,
+                        false,
+                        null,
+                        List.of(),
+                        null,
+                        Safeguards.NONE);
         var leftover =
-                kind == SaleKind.RELEASE || random.nextBoolean() ? Leftover.FOR_SALE
+                kind == SaleKind.RELEASE || random.nextBoolean()
+                        ? Leftover.FOR_SALE
                         : new Leftover(Leftover.Destination.STAFF, null);
         sale =
                 new SimulatedSale(
@@ -94,14 +101,15 @@ final class SaleWorld {
     /// @return what has happened to the sale and its orders
     /// @throws Violation if an invariant is broken
     Set<String> live() {
-        network.act(() -> sale.change(LockedSale::schedule));
-if (!sale.current().isRelease()) {
-network.act(() -> sale.change(this::changeTheList));
-}
-if (random.nextInt(3) == 0) {
-network.at(START.plus(network.some(200_000)), () -> network.act(this::theMerchantEndsIt));
-}
-for (int i = 0; i < 30; i++) {
+
+        if (!sale.current().isRelease()) {
+            network.act(() -> sale.change(this::changeTheList));
+        }
+        if (random.nextInt(3) == 0) {
+            network.at(
+                    START.plus(network.some(200_000)), () -> network.act(this::theMerchantEndsIt));
+        }
+        for (int i = 0; i < 30; i++) {
             network.at(START.plus(network.some(220_000)), () -> network.act(this::somebodyActs));
         }
         if (random.nextInt(4) == 0) {
@@ -114,17 +122,22 @@ for (int i = 0; i < 30; i++) {
         network.runUntil(START.plus(LIFE));
         nothingIsLost();
         everybodyWasTold();
-aCancellationLeavesNothing();
-Set<String> happened = new HashSet<>();
-sale.orders().forEach(order -> happened.add(order.origin() + " " + SimulatedSale.state(order)));
-if (sale.current().deletedAt() != null) {
-happened.add("deleted");
-}
+        aCancellationLeavesNothing();
+        Set<String> happened = new HashSet<>();
+        sale.orders()
+                .forEach(order -> happened.add(order.origin() + " " + SimulatedSale.state(order)));
+        if (sale.current().deletedAt() != null) {
+            happened.add("deleted");
+        }
         sale.notices().forEach(notice -> happened.add(notice.getClass().getSimpleName()));
         return happened;
     }
 
     private void tick() {
+        // The merchant repeats the request if order-service has died before its commit.
+        if (sale.current().requests() == 0 && sale.current().status() == SaleStatus.SCHEDULED) {
+            network.act(() -> sale.change(LockedSale::schedule));
+        }
         List.<Supplier<Following>>of(
                         orchestrator::tick,
                         orders::tick,
@@ -132,16 +145,19 @@ happened.add("deleted");
                         stock::tick,
                         sale::tick)
                 .forEach(network::act);
-if (!network.isTroubled() || random.nextInt(3) == 0) {
-network.act(sale.pool::write);
-}
+        if (!network.isTroubled() || random.nextInt(3) == 0) {
+            network.act(sale.pool::write);
+        }
         if (network.isTroubled() || !isOver()) {
             network.after(TICK, this::tick);
         }
     }
 
     private boolean isOver() {
-        return sale.current().status() == SaleStatus.CLOSED && (sale.current().cancellation() == null || sale.current().cancellation().isFinished()) && orders.isSettled()
+        return sale.current().status() == SaleStatus.CLOSED
+                && (sale.current().cancellation() == null
+                        || sale.current().cancellation().isFinished())
+                && orders.isSettled()
                 && orchestrator.sagas().stream().allMatch(Saga::isEnded);
     }
 
@@ -153,12 +169,17 @@ network.act(sale.pool::write);
             case 1 -> stock.receive(quantity);
             case 2 -> aStrangerOrders(quantity);
             case 3 -> cancelAnOrder();
-            default -> sale.current().isRelease() ? inARelease(customer, quantity) : inAnAllocation(customer, quantity);
+            default ->
+                    sale.current().isRelease()
+                            ? inARelease(customer, quantity)
+                            : inAnAllocation(customer, quantity);
         };
     }
 
     private Following inARelease(CustomerId customer, int quantity) {
-        return sale.hasLiveOrder(customer) ? sale.wish(customer, quantity) : sale.pool.enter(customer, quantity);
+        return sale.hasLiveOrder(customer)
+                ? sale.wish(customer, quantity)
+                : sale.pool.enter(customer, quantity);
     }
 
     private Following inAnAllocation(CustomerId customer, int quantity) {
@@ -190,12 +211,19 @@ network.act(sale.pool::write);
     private void askForMore(LockedSale locked) {
         var it = locked.current().plan();
         locked.replan(
-                new SalePlan(it.name(),
+                new SalePlan(
+                        it.name(),
                         WINE,
                         it.quantity() + 2,
                         it.price(),
                         it.startsAt(),
-                        it.endsAt().plusSeconds(10), it.perCustomer(), false, null, List.of(), null, Safeguards.NONE));
+                        it.endsAt().plusSeconds(10),
+                        it.perCustomer(),
+                        false,
+                        null,
+                        List.of(),
+                        null,
+                        Safeguards.NONE));
     }
 
     /// A customer without an order gets the share, whatever the others have done.
@@ -256,7 +284,7 @@ network.act(sale.pool::write);
 
     private void nothingIsPromisedTwice() {
         var current = sale.current();
-        
+
         int promised = 0;
         boolean isWishOpen = false;
         for (var share : sale.shares()) {
@@ -267,24 +295,33 @@ network.act(sale.pool::write);
             require(
                     taken <= share.quantity() && granted <= share.wished(),
                     share + " has too much");
-            
+
             promised += share.quantity() + given;
             isWishOpen |= granted < share.wished() && !hasLapsed(customer);
         }
         int quantity = current.plan().quantity();
         require(sale.unitsInOrders() <= quantity, sale.unitsInOrders() + " units are ordered");
-        require(sale.pool.quantity() == 0 || sale.pool.quantity() == quantity, "the pool has " + sale.pool.quantity());
+        require(
+                sale.pool.quantity() == 0 || sale.pool.quantity() == quantity,
+                "the pool has " + sale.pool.quantity());
         for (var wish : sale.wishes()) {
-            require(sale.ordered(wish.customerId(), OrderOrigin.WISH) <= wish.quantity(), wish + " has too much");
+            require(
+                    sale.ordered(wish.customerId(), OrderOrigin.WISH) <= wish.quantity(),
+                    wish + " has too much");
         }
         require(
                 current.status().isOver() || promised <= quantity,
                 promised + " units are promised");
         boolean hasJustEnded =
                 current.status() == SaleStatus.RETURNING && before != current.status();
-boolean hadUnits = before != SaleStatus.SCHEDULED && before != SaleStatus.ALLOTTING;
-isWishOpen |= !sale.lockNextWishes(1).isEmpty();
-require(!hasJustEnded || !hadUnits || current.cancellation() != null || sale.unitsInOrders() == quantity || !isWishOpen,
+        boolean hadUnits = before != SaleStatus.SCHEDULED && before != SaleStatus.ALLOTTING;
+        isWishOpen |= !sale.lockNextWishes(1).isEmpty();
+        require(
+                !hasJustEnded
+                        || !hadUnits
+                        || current.cancellation() != null
+                        || sale.unitsInOrders() == quantity
+                        || !isWishOpen,
                 "units left although they were wished for");
         before = current.status();
     }
@@ -306,11 +343,15 @@ require(!hasJustEnded || !hadUnits || current.cancellation() != null || sale.uni
                         .sum();
         require(stock.held() == 0, stock.held() + " units are still held");
         require(stock.gone() == sold, stock.gone() + " units are gone, " + sold + " sold");
-        }
+    }
 
     private void aCancellationLeavesNothing() {
         if (sale.current().cancellation() != null) {
-            var told = sale.notices().stream().filter(it -> it instanceof QueueEvent.EventCalledOff).map(QueueEvent::customerId).toList();
+            var told =
+                    sale.notices().stream()
+                            .filter(it -> it instanceof QueueEvent.EventCalledOff)
+                            .map(QueueEvent::customerId)
+                            .toList();
             for (var order : sale.orders()) {
                 require(order.status().isEnded(), order.id() + " has outlived its cancelled sale");
                 require(told.contains(order.customerId()), order.customerId() + " was not told");

@@ -1,9 +1,5 @@
 package com.winemall.simulation;
 
-import java.util.Objects;
-import com.winemall.order.orders.core.OrderState;
-import org.springframework.util.ReflectionUtils;
-import org.springframework.test.util.ReflectionTestUtils;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -13,6 +9,7 @@ import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.core.OrderState;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.PaymentProvider.Answer;
@@ -33,11 +30,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ReflectionUtils;
 
 /// The tables, timers and leases of order-service, around the real [OrderBatch], [PaymentSteps] and
 /// [RefundSteps].
@@ -304,8 +304,15 @@ final class SimulatedOrders implements SimulatedService {
 
     /// Returns the order as it would be read after it was stored, without the marks of its changes.
     private static Order reread(Order order) {
-        var state = new OrderState(order.checkout(), order.bill(), order.status(), order.version(), order.updatedAt());
-        ReflectionUtils.shallowCopyFieldState(Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
+        var state =
+                new OrderState(
+                        order.checkout(),
+                        order.bill(),
+                        order.status(),
+                        order.version(),
+                        order.updatedAt());
+        ReflectionUtils.shallowCopyFieldState(
+                Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
         var placement = ReflectionTestUtils.getField(order, "placement");
         return new Order((Order.Placement) Objects.requireNonNull(placement), state);
     }

@@ -2,23 +2,23 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
-import java.time.Instant;
-import com.winemall.order.orders.core.LineItem;
-import java.util.LinkedHashMap;
-import com.winemall.order.sales.core.LockedSale;
-import java.util.Map;
-import com.winemall.order.orders.core.Order;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
-import java.util.UUID;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.simulation.SimulatedService.Following;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
 
-/// What a release can rely on from `libs/first-come`, which has a model and tests of its own: the pool
-/// admits no more than it has, stores its admissions some time later, closes by itself, and reports
-/// when the last admission is stored.
+/// What a release can rely on from `libs/first-come`, which has a model and tests of its own: the
+/// pool admits no more than it has, stores its admissions some time later, closes by itself, and
+/// reports when the last admission is stored.
 final class SimulatedPool implements ReleasePools {
 
     private final SimulatedOrders orders;
@@ -37,7 +37,11 @@ final class SimulatedPool implements ReleasePools {
 
     Following enter(CustomerId customer, int units) {
         int taken = sale.unitsInOrders() + notStored.values().stream().mapToInt(it -> it).sum();
-        if (opensAt != null && !orders.now().isBefore(opensAt) && !isClosed() && taken + units <= quantity && !sale.hasLiveOrder(customer)) {
+        if (opensAt != null
+                && !orders.now().isBefore(opensAt)
+                && !isClosed()
+                && taken + units <= quantity
+                && !sale.hasLiveOrder(customer)) {
             notStored.putIfAbsent(customer, units);
         }
         return Following.nothing();
@@ -48,8 +52,16 @@ final class SimulatedPool implements ReleasePools {
         if (!notStored.isEmpty()) {
             var customer = notStored.keySet().iterator().next();
             var release = sale.current();
-            var line = LineItem.ordered(release.plan().productId(), notStored.remove(customer), null);
-            return orders.place(Order.ofSale(new OrderId(new UUID(7, ++ids)), customer, line, release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL), World.ORDER_TIMES, orders.now()));
+            var line =
+                    LineItem.ordered(release.plan().productId(), notStored.remove(customer), null);
+            return orders.place(
+                    Order.ofSale(
+                            new OrderId(new UUID(7, ++ids)),
+                            customer,
+                            line,
+                            release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL),
+                            World.ORDER_TIMES,
+                            orders.now()));
         }
         if (isClosed() && !isSettled) {
             isSettled = true;

@@ -1,49 +1,53 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.reply.AllotmentReply;
-import java.util.ArrayList;
 import com.winemall.contracts.CancelReason;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.core.Draw;
-import java.time.Duration;
 import com.winemall.contracts.EventId;
-import java.util.HashSet;
+import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LogEntry;
-import java.util.Map;
-import com.winemall.contracts.Message;
-import com.winemall.order.orders.core.Order;
-import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.SaleTimes;
-import java.util.Set;
 import com.winemall.order.sales.core.Share;
-import java.util.stream.Stream;
-import java.util.UUID;
 import com.winemall.order.sales.core.Wish;
-import com.winemall.order.sales.core.LogEntry.Action;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-
-/// The tables and the timer of one sale, around the real [LockedSale] and [LockedShare]. They are in
-/// the database of the [SimulatedOrders].
+/// The tables and the timer of one sale, around the real [LockedSale] and [LockedShare]. They are
+/// in the database of the [SimulatedOrders].
 final class SimulatedSale implements SimulatedService, SaleRecords {
 
-    private static final SaleTimes TIMES = new SaleTimes(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(5), Duration.ofSeconds(8), Duration.ofSeconds(1));
+    private static final SaleTimes TIMES =
+            new SaleTimes(
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(10),
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(8),
+                    Duration.ofSeconds(1));
 
     final SimulatedPool pool;
 
@@ -60,7 +64,12 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
     private int ids;
 
     /// @param observer is called after each transaction
-    SimulatedSale(Network network, SimulatedOrders orders, SimulatedStock stock, Sale planned, Runnable observer) {
+    SimulatedSale(
+            Network network,
+            SimulatedOrders orders,
+            SimulatedStock stock,
+            Sale planned,
+            Runnable observer) {
         this.network = network;
         this.orders = orders;
         this.stock = stock;
@@ -81,8 +90,10 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
 
     Following tick() {
         var cancellation = sale.cancellation();
-boolean isDue = Stream.of(sale.dueAt(), cancellation == null ? null : cancellation.dueAt()).anyMatch(it -> it != null && !it.isAfter(orders.now()));
-return isDue ? change(LockedSale::handleDue) : Following.nothing();
+        boolean isDue =
+                Stream.of(sale.dueAt(), cancellation == null ? null : cancellation.dueAt())
+                        .anyMatch(it -> it != null && !it.isAfter(orders.now()));
+        return isDue ? change(LockedSale::handleDue) : Following.nothing();
     }
 
     /// As `SaleChanges.change`.
@@ -105,12 +116,21 @@ return isDue ? change(LockedSale::handleDue) : Following.nothing();
 
     /// Stores the wish of a customer of a release, which keeps its first quantity.
     Following wish(CustomerId customer, int quantity) {
-        wishes.putIfAbsent(customer, new Wish(customer.value(), sale.id(), customer, quantity, orders.now(), null, null));
+        wishes.putIfAbsent(
+                customer,
+                new Wish(
+                        customer.value(), sale.id(), customer, quantity, orders.now(), null, null));
         return Following.nothing();
     }
 
     private SaleContext context() {
-        return new SaleContext(orders.now(), () -> new UUID(4, ++ids), TIMES, World.ORDER_TIMES, pool, wanted -> wanted.stream().collect(Collectors.toMap(Order::id, Order::units)));
+        return new SaleContext(
+                orders.now(),
+                () -> new UUID(4, ++ids),
+                TIMES,
+                World.ORDER_TIMES,
+                pool,
+                wanted -> wanted.stream().collect(Collectors.toMap(Order::id, Order::units)));
     }
 
     private Following store(SaleEffects effects) {
@@ -126,7 +146,8 @@ return isDue ? change(LockedSale::handleDue) : Following.nothing();
         var following = Following.nothing();
         effects.placedOrders().forEach(order -> following.and(orders.place(order)));
         var why = new Order.Cancellation(CancelReason.OPERATOR, sale.cancellationMessage());
-        effects.cancelledOrders().forEach(id -> following.and(orders.change(id, it -> it.cancel(why))));
+        effects.cancelledOrders()
+                .forEach(id -> following.and(orders.change(id, it -> it.cancel(why))));
         effects.commands().forEach(command -> following.throughOutbox(stock, command));
         observer.run();
         return following;
@@ -141,7 +162,9 @@ return isDue ? change(LockedSale::handleDue) : Following.nothing();
 
     @Override
     public Holdings holdingsOf(CustomerId customer) {
-        return new Holdings(shares().stream().filter(it -> it.customerId().equals(customer)).toList(), draws().stream().filter(it -> it.customerId().equals(customer)).toList());
+        return new Holdings(
+                shares().stream().filter(it -> it.customerId().equals(customer)).toList(),
+                draws().stream().filter(it -> it.customerId().equals(customer)).toList());
     }
 
     @Override
@@ -151,8 +174,14 @@ return isDue ? change(LockedSale::handleDue) : Following.nothing();
 
     @Override
     public List<CustomerId> participants(UUID after, int max) {
-        return Stream.concat(orders().stream().map(Order::customerId), shares.keySet().stream().filter(_ -> sale.offers().sentAt() != null))
-                .distinct().sorted().filter(it -> after == null || it.value().compareTo(after) > 0).limit(max).toList();
+        return Stream.concat(
+                        orders().stream().map(Order::customerId),
+                        shares.keySet().stream().filter(_ -> sale.offers().sentAt() != null))
+                .distinct()
+                .sorted()
+                .filter(it -> after == null || it.value().compareTo(after) > 0)
+                .limit(max)
+                .toList();
     }
 
     @Override
@@ -172,36 +201,56 @@ return isDue ? change(LockedSale::handleDue) : Following.nothing();
 
     @Override
     public Set<OrderId> cancellableOrders(int max) {
-        return orders().stream().filter(it -> switch (it.status()) {
-                    case NOTPAYED, PREPARING, READY -> true;
-                    case PENDING -> it.cancellation() == null;
-                    default -> false;
-                }).limit(max).map(Order::id).collect(Collectors.toCollection(LinkedHashSet::new));
+        return orders().stream()
+                .filter(it ->
+                        switch (it.status()) {
+                            case NOTPAYED, PREPARING, READY -> true;
+                            case PENDING -> it.cancellation() == null;
+                            default -> false;
+                        })
+                .limit(max)
+                .map(Order::id)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     @Override
     public OrderCounts orderCounts() {
-        long open = orders().stream().filter(it -> !it.status().isEnded() && !it.status().hasLeft()).count();
+        long open =
+                orders().stream()
+                        .filter(it -> !it.status().isEnded() && !it.status().hasLeft())
+                        .count();
         return new OrderCounts((int) open, 0, List.of());
     }
 
     @Override
     public UnitsLeft unitsLeft() {
-        return new UnitsLeft(sale.plan().quantity() - unitsInOrders(), orders().stream().map(SimulatedSale::state).anyMatch(it -> it == Draw.State.UNPAID || it == Draw.State.ENDING));
+        return new UnitsLeft(
+                sale.plan().quantity() - unitsInOrders(),
+                orders().stream()
+                        .map(SimulatedSale::state)
+                        .anyMatch(it -> it == Draw.State.UNPAID || it == Draw.State.ENDING));
     }
 
     @Override
     public List<Wish> lockNextWishes(int max) {
-        return wishes.values().stream().filter(it -> !hadTheirTurn.contains(it.customerId()) && hasLiveOrder(it.customerId())).limit(max).toList();
+        return wishes.values().stream()
+                .filter(it ->
+                        !hadTheirTurn.contains(it.customerId()) && hasLiveOrder(it.customerId()))
+                .limit(max)
+                .toList();
     }
 
     boolean hasLiveOrder(CustomerId customer) {
-        return orders().stream().anyMatch(it -> it.customerId().equals(customer) && !it.status().isEnded());
+        return orders().stream()
+                .anyMatch(it -> it.customerId().equals(customer) && !it.status().isEnded());
     }
 
     /// The units that the orders may have out of the allotment.
     int unitsInOrders() {
-        return orders().stream().filter(it -> state(it) != Draw.State.ENDED).mapToInt(Order::units).sum();
+        return orders().stream()
+                .filter(it -> state(it) != Draw.State.ENDED)
+                .mapToInt(Order::units)
+                .sum();
     }
 
     static Draw.State state(Order order) {
@@ -213,13 +262,28 @@ return isDue ? change(LockedSale::handleDue) : Following.nothing();
     }
 
     List<Draw> draws() {
-        return log.stream().filter(entry -> entry.orderId() != null)
-                .map(it -> new Draw(it.action(), it.customerId(), it.orderId(), it.quantity(), it.requestKey(), state(orders.get(it.orderId())))).toList();
+        return log.stream()
+                .filter(entry -> entry.orderId() != null)
+                .map(it ->
+                        new Draw(
+                                it.action(),
+                                it.customerId(),
+                                it.orderId(),
+                                it.quantity(),
+                                it.requestKey(),
+                                state(orders.get(it.orderId()))))
+                .toList();
     }
 
     /// The units in a customer's orders of one origin that have not ended.
     int ordered(CustomerId customer, OrderOrigin origin) {
-        return orders().stream().filter(it -> it.customerId().equals(customer) && it.origin() == origin && !it.status().isEnded()).mapToInt(Order::units).sum();
+        return orders().stream()
+                .filter(it ->
+                        it.customerId().equals(customer)
+                                && it.origin() == origin
+                                && !it.status().isEnded())
+                .mapToInt(Order::units)
+                .sum();
     }
 
     Sale current() {

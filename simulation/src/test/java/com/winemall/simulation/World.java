@@ -1,6 +1,5 @@
 package com.winemall.simulation;
 
-import com.winemall.order.orders.core.OrderOrigin;
 import static com.winemall.simulation.SimulatedStock.EVENT;
 import static com.winemall.simulation.SimulatedStock.PRICE;
 import static com.winemall.simulation.SimulatedStock.WINE;
@@ -23,6 +22,7 @@ import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.OrderTimes;
@@ -247,7 +247,7 @@ final class World {
         var customer = hasCoupon ? SimulatedCoupons.OWNER : new CustomerId(id.value());
         if (random.nextInt(4) == 0) {
             var terms = new Order.Terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, EVENT, null);
-return Order.ofSale(id, customer, line, terms, ORDER_TIMES, orders.now());
+            return Order.ofSale(id, customer, line, terms, ORDER_TIMES, orders.now());
         }
         return Order.placed(
                 id,

@@ -1,16 +1,16 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.order.orders.web.NewFulfilment;
-import com.winemall.order.orders.web.OrderProblem;
-import com.winemall.order.orders.web.OrderView;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.FulfilmentRules;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Store;
 import com.winemall.order.orders.core.StoreId;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.web.NewFulfilment;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;

@@ -1,13 +1,13 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.fulfilment.FulfilmentController.NewShipment;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderList;
-import com.winemall.order.fulfilment.FulfilmentController.NewShipment;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.constraints.Size;

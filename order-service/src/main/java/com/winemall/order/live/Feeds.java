@@ -2,9 +2,9 @@ package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.OrderChangeListener;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Order;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// The feeds of the gateways that are connected to this instance. A change of a customer who has no
@@ -32,12 +31,7 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
     private final Clock clock;
     private final OrderReader reader;
 
-    Feeds(
-            
-            Orders orders,
-            LiveSettings settings,
-            MeterRegistry meters,
-            Clock clock) {
+    Feeds(Orders orders, LiveSettings settings, MeterRegistry meters, Clock clock) {
         this.clock = clock;
         this.reader = new OrderReader(orders, settings, meters, clock, this);
         Gauge.builder(

@@ -1,9 +1,5 @@
 package com.winemall.order.live;
 
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
-
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Id;
 import com.winemall.contracts.OrderId;
@@ -11,22 +7,18 @@ import com.winemall.order.orders.Orders;
 import com.winemall.starter.worker.Worker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Reads orders for all feeds of this instance, on one thread and one connection. Many pages that
 /// reconnect at once are thus served by a few queries.
@@ -34,13 +26,10 @@ final class OrderReader extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(OrderReader.class);
 
-    
-
     private static final int BATCH_MAX = 200;
     private static final long IDLE_LOOK_MILLIS = 200;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    
     private final LiveSettings settings;
     private final Orders orders;
     private final Counter reads;
@@ -51,14 +40,9 @@ final class OrderReader extends Worker {
     private final BlockingQueue<Id<?>> requests = new LinkedBlockingQueue<>();
 
     OrderReader(
-            
-            Orders orders,
-            LiveSettings settings,
-            MeterRegistry meters,
-            Clock clock,
-            Feeds feeds) {
+            Orders orders, LiveSettings settings, MeterRegistry meters, Clock clock, Feeds feeds) {
         super("live-reader");
-        
+
         this.settings = settings;
         this.orders = orders;
         this.reads =
@@ -113,7 +97,9 @@ final class OrderReader extends Worker {
             return;
         }
         reads.increment();
-        orders.currentStatuses(customers, clock.instant().minus(Feeds.RECENT), settings.snapshotMax()).forEach(order -> feeds.send(update(order)));
+        orders.currentStatuses(
+                        customers, clock.instant().minus(Feeds.RECENT), settings.snapshotMax())
+                .forEach(order -> feeds.send(update(order)));
     }
 
     private void readChanged(List<OrderId> changed) {
@@ -125,6 +111,15 @@ final class OrderReader extends Worker {
 
     private static CustomerUpdate update(Orders.CurrentStatus order) {
         var reason = order.reason();
-        return new CustomerUpdate(order.customerId(), order.version(), new Frame(Frame.Kind.ORDER, order.id().value(), order.status().name(), reason == null ? null : reason.name(), order.position(), order.updatedAt()));
+        return new CustomerUpdate(
+                order.customerId(),
+                order.version(),
+                new Frame(
+                        Frame.Kind.ORDER,
+                        order.id().value(),
+                        order.status().name(),
+                        reason == null ? null : reason.name(),
+                        order.position(),
+                        order.updatedAt()));
     }
 }

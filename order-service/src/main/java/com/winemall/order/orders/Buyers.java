@@ -1,10 +1,11 @@
 package com.winemall.order.orders;
 
-import java.util.Collection;
 import com.winemall.contracts.CustomerId;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+
 /// Answers what other modules ask about customers, as far as their orders tell it.
 public interface Buyers {
 

@@ -1,13 +1,14 @@
 package com.winemall.order.orders;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import com.winemall.order.orders.core.OrderDispute;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.OrderDispute;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import org.jspecify.annotations.Nullable;
+
 /// Stored disputes, as far as they are read without the lock of their orders.
 public interface Disputes extends OrderTable<OrderDispute> {
 

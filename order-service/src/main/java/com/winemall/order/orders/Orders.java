@@ -1,9 +1,9 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Payment;
@@ -30,8 +30,6 @@ public interface Orders {
 
     /// Updates orders, and inserts or replaces payments.
     void update(List<Order> orders, List<Payment> payments);
-
-    
 
     /// Unknown ids are left out.
     List<Order> findAll(Set<OrderId> ids);
@@ -63,5 +61,12 @@ public interface Orders {
     record Delivery(OrderId orderId, Fulfilment.Address address, @Nullable String note) {}
 
     /// @param position in the queue for stock, from 1
-    record CurrentStatus(OrderId id, CustomerId customerId, OrderStatus status, @Nullable CancelReason reason, @Nullable Long position, long version, Instant updatedAt) {}
+    record CurrentStatus(
+            OrderId id,
+            CustomerId customerId,
+            OrderStatus status,
+            @Nullable CancelReason reason,
+            @Nullable Long position,
+            long version,
+            Instant updatedAt) {}
 }

@@ -1,7 +1,8 @@
 package com.winemall.order.orders;
 
-import org.jspecify.annotations.Nullable;
 import com.winemall.order.orders.core.Order;
+import org.jspecify.annotations.Nullable;
+
 /// Learns which mailbox belongs to the customer who pays an order. Only the customer's access token
 /// names it, so it is known only during the customer's own requests.
 public interface PayerListener {

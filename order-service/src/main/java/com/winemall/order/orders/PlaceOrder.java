@@ -1,7 +1,7 @@
 package com.winemall.order.orders;
 
-import com.winemall.order.shop.Holiday;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.shop.Holiday;
 import com.winemall.starter.idempotency.StoredAnswer;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.PlaceOrder.Outcome;
+import com.winemall.order.orders.core.Order;
 import com.winemall.order.shop.Holiday;
 import com.winemall.order.shop.Holidays;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
 import com.winemall.starter.idempotency.IdempotencyKey;
@@ -155,8 +155,6 @@ public class PlaceOrderHandler implements CommitOwner {
                                             default -> 0;
                                         }));
     }
-
-    
 
     private StoredAnswer earlier(StoredAnswer answer) {
         return answers.find(answer.key())

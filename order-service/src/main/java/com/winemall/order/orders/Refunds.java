@@ -1,13 +1,14 @@
 package com.winemall.order.orders;
 
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// Stored refunds, as far as they are read and leased without the lock of their orders.
 public interface Refunds extends OrderTable<Refund> {
 

@@ -1,5 +1,8 @@
 package com.winemall.order.payments;
 
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderSettings;
@@ -15,9 +18,6 @@ import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.PaymentRules;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
 import io.github.resilience4j.bulkhead.Bulkhead;

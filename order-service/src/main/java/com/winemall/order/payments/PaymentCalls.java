@@ -1,12 +1,12 @@
 package com.winemall.order.payments;
 
+import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentSteps;
-import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package com.winemall.order.payments;
 
 import com.winemall.order.orders.Payments;
-import com.winemall.order.orders.core.PaymentStatus;
 import com.winemall.order.orders.Payments.UnderWay;
+import com.winemall.order.orders.core.PaymentStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

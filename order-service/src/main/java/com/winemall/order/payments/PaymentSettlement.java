@@ -1,5 +1,6 @@
 package com.winemall.order.payments;
 
+import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.Payment;
@@ -7,7 +8,6 @@ import com.winemall.order.orders.core.PaymentProvider.Answer;
 import com.winemall.order.orders.core.PaymentProvider.CaptureRefused;
 import com.winemall.order.orders.core.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
-import com.winemall.order.orders.OrderBatches;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -2,12 +2,13 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
-import java.time.Instant;
-import java.util.List;
-import com.winemall.order.sales.core.LogEntry;
-import org.jspecify.annotations.Nullable;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.core.LogEntry;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// What pages read about the lists of allocations.
 public interface Allocations {
 
@@ -26,5 +27,13 @@ public interface Allocations {
     /// An entry of the log, with what has become of its order.
     ///
     /// @param number from 1, without gaps
-    record LoggedAction(long number, Instant at, LogEntry.Action action, @Nullable CustomerId customerId, int quantity, @Nullable OrderId orderId, @Nullable OrderStatus orderStatus, @Nullable String staff) {}
+    record LoggedAction(
+            long number,
+            Instant at,
+            LogEntry.Action action,
+            @Nullable CustomerId customerId,
+            int quantity,
+            @Nullable OrderId orderId,
+            @Nullable OrderStatus orderStatus,
+            @Nullable String staff) {}
 }

@@ -1,15 +1,16 @@
 package com.winemall.order.sales;
 
-import org.springframework.stereotype.Component;
 import com.winemall.contracts.EventId;
-import java.time.Instant;
 import com.winemall.firstcome.Lotteries;
-import java.util.Objects;
 import com.winemall.firstcome.PoolState;
 import com.winemall.firstcome.PoolTerms;
 import com.winemall.firstcome.Pools;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
+import java.time.Instant;
+import java.util.Objects;
+import org.springframework.stereotype.Component;
+
 /// The pools of releases, as `com.winemall.firstcome` keeps them in PostgreSQL and Redis.
 @Component
 class FirstComePools implements ReleasePools {
@@ -34,7 +35,15 @@ class FirstComePools implements ReleasePools {
     @Override
     public void open(Sale release) {
         var plan = release.plan();
-        pools.open(new PoolTerms(release.id().value(), plan.quantity(), release.waves().perCustomerMax(), plan.waitingLine(), Objects.requireNonNullElse(plan.arrivalsPerSecond(), ARRIVALS_PER_SECOND), release.opensAt(), plan.endsAt()));
+        pools.open(
+                new PoolTerms(
+                        release.id().value(),
+                        plan.quantity(),
+                        release.waves().perCustomerMax(),
+                        plan.waitingLine(),
+                        Objects.requireNonNullElse(plan.arrivalsPerSecond(), ARRIVALS_PER_SECOND),
+                        release.opensAt(),
+                        plan.endsAt()));
     }
 
     @Override
@@ -54,6 +63,8 @@ class FirstComePools implements ReleasePools {
 
     @Override
     public boolean isPaused(EventId release) {
-        return pools.find(release.value()).filter(pool -> pool.state() == PoolState.PAUSED).isPresent();
+        return pools.find(release.value())
+                .filter(pool -> pool.state() == PoolState.PAUSED)
+                .isPresent();
     }
 }

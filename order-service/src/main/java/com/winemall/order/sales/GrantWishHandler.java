@@ -1,17 +1,17 @@
 package com.winemall.order.sales;
 
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.order.sales.core.Wish;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.LineItem;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderTimes;
-import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.Sale;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.Wish;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -19,20 +19,18 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Transactional;
 
-/// Grants a customer's wish for more units with an ordinary order at the release's price. The release
-/// has returned its units by then, so the order gets what is free, and nothing that is kept for the
-/// product's queue.
+/// Grants a customer's wish for more units with an ordinary order at the release's price. The
+/// release has returned its units by then, so the order gets what is free, and nothing that is kept
+/// for the product's queue.
 @Component
-
 public class GrantWishHandler {
 
     private static final Logger log = LoggerFactory.getLogger(GrantWishHandler.class);
 
     private final SaleChanges changes;
     private final Wishes wishes;
-    
+
     private final PlaceOrderHandler placing;
     private final OrderTimes times;
     private final Clock clock;
@@ -40,13 +38,12 @@ public class GrantWishHandler {
     GrantWishHandler(
             SaleChanges changes,
             Wishes wishes,
-            
             PlaceOrderHandler placing,
             OrderTimes times,
             Clock clock) {
         this.changes = changes;
         this.wishes = wishes;
-        
+
         this.placing = placing;
         this.times = times;
         this.clock = clock;
@@ -55,7 +52,8 @@ public class GrantWishHandler {
     /// @param orderId of the order to place
     public Outcome handle(EventId eventId, UUID wishId, int quantity, OrderId orderId) {
         // The release is locked, so that its cancellation either sees the order or prevents it.
-        return changes.change(eventId, locked -> grant(locked.current(), wishId, quantity, orderId)).orElseGet(Outcome.NotFound::new);
+        return changes.change(eventId, locked -> grant(locked.current(), wishId, quantity, orderId))
+                .orElseGet(Outcome.NotFound::new);
     }
 
     private Outcome grant(Sale release, UUID wishId, int quantity, OrderId orderId) {
@@ -82,7 +80,7 @@ public class GrantWishHandler {
             return new Outcome.TooManyUnpaid();
         }
         var granted = wish.granted(quantity, orderId);
-wishes.storeDecided(List.of(granted));
+        wishes.storeDecided(List.of(granted));
         log.atInfo()
                 .addKeyValue("eventId", eventId)
                 .addKeyValue("orderId", orderId)
@@ -93,9 +91,14 @@ wishes.storeDecided(List.of(granted));
 
     private Order order(OrderId id, Wish wish, int quantity, Sale release) {
         long price = Objects.requireNonNull(release.plan().price());
-        var terms = new Order.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, release.plan().paymentWindow());
-var line = LineItem.agreed(release.plan().productId(), quantity, price);
-return Order.ofSale(id, wish.customerId(), line, terms, times, clock.instant());
+        var terms =
+                new Order.Terms(
+                        OrderOrigin.WISH,
+                        WhenOutOfStock.CANCEL,
+                        null,
+                        release.plan().paymentWindow());
+        var line = LineItem.agreed(release.plan().productId(), quantity, price);
+        return Order.ofSale(id, wish.customerId(), line, terms, times, clock.instant());
     }
 
     public sealed interface Outcome {

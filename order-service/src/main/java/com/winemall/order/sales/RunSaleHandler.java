@@ -1,25 +1,26 @@
 package com.winemall.order.sales;
 
-import java.time.Clock;
-import org.springframework.stereotype.Component;
-import java.util.function.Consumer;
-import java.time.Duration;
 import com.winemall.contracts.EventId;
-import java.util.function.Function;
-import com.winemall.order.sales.core.Leftover;
-import java.util.concurrent.locks.LockSupport;
-import com.winemall.order.sales.core.LockedSale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
 import com.winemall.firstcome.Pools;
-import java.util.function.Predicate;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.SaleTimes;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
 /// Carries out an operator's commands to a sale, and waits a few seconds for product-service where
 /// its answer matters. Each command returns empty if there is no such sale.
 @Component
@@ -62,7 +63,10 @@ public class RunSaleHandler {
     /// @param change makes the new plan from the locked sale; if it throws, nothing changes
     public Optional<Outcome> replan(EventId id, Function<Sale, SalePlan> change) {
         return command(id, "sale changed", locked -> locked.replan(change.apply(locked.current())))
-                .map(outcome -> outcome instanceof Outcome.Done(var sale) ? onceAnswered(sale, change) : outcome);
+                .map(outcome ->
+                        outcome instanceof Outcome.Done(var sale)
+                                ? onceAnswered(sale, change)
+                                : outcome);
     }
 
     /// A change that asks for more units is applied again when they have come.
@@ -71,9 +75,17 @@ public class RunSaleHandler {
             return new Outcome.Done(awaitUnits(asking.id()));
         }
         int wanted = change.apply(asking).quantity();
-        var sale = await(asking.id(), it -> it.growsTo() == null || it.plan().quantity() >= wanted, STOCK_TIMEOUT);
+        var sale =
+                await(
+                        asking.id(),
+                        it -> it.growsTo() == null || it.plan().quantity() >= wanted,
+                        STOCK_TIMEOUT);
         if (sale.plan().quantity() >= wanted || sale.status().isOver()) {
-            return command(sale.id(), "sale grown", locked -> locked.replan(change.apply(locked.current()))).orElseThrow();
+            return command(
+                            sale.id(),
+                            "sale grown",
+                            locked -> locked.replan(change.apply(locked.current())))
+                    .orElseThrow();
         }
         return withoutUnits(sale);
     }
@@ -81,7 +93,14 @@ public class RunSaleHandler {
     /// Opens a sale before its planned start, and waits until it is open.
     public Optional<Outcome> open(EventId id) {
         return command(id, "sale opened by an operator", LockedSale::open)
-                .map(outcome -> outcome instanceof Outcome.Done ? opening(await(id, it -> !(opening(it) instanceof Outcome.NoAnswer), times.openTimeout())) : outcome);
+                .map(outcome ->
+                        outcome instanceof Outcome.Done
+                                ? opening(
+                                        await(
+                                                id,
+                                                it -> !(opening(it) instanceof Outcome.NoAnswer),
+                                                times.openTimeout()))
+                                : outcome);
     }
 
     private Outcome opening(Sale sale) {
@@ -91,29 +110,39 @@ public class RunSaleHandler {
         if (sale.status() != SaleStatus.OPEN) {
             return withoutUnits(sale);
         }
-        return clock.instant().isBefore(sale.opensAt()) ? new Outcome.NoAnswer(sale) : new Outcome.Done(sale);
+        return clock.instant().isBefore(sale.opensAt())
+                ? new Outcome.NoAnswer(sale)
+                : new Outcome.Done(sale);
     }
 
     private static Outcome withoutUnits(Sale sale) {
         var available = sale.available();
-        return available == null ? new Outcome.NoAnswer(sale) : new Outcome.NotEnoughStock(sale, available);
+        return available == null
+                ? new Outcome.NoAnswer(sale)
+                : new Outcome.NotEnoughStock(sale, available);
     }
 
     public Optional<Outcome> close(EventId id) {
-        return command(id, "sale closed by an operator", locked -> {
-            locked.close();
-            return Optional.empty();
-        });
+        return command(
+                id,
+                "sale closed by an operator",
+                locked -> {
+                    locked.close();
+                    return Optional.empty();
+                });
     }
 
     /// Returns when the sale is closed. The timer cancels its orders afterwards.
     ///
     /// @param message the merchant's words to the customers
     public Optional<Outcome> cancel(EventId id, String message) {
-        return command(id, "sale cancelled", locked -> {
-            locked.cancel(message);
-            return Optional.empty();
-        });
+        return command(
+                id,
+                "sale cancelled",
+                locked -> {
+                    locked.cancel(message);
+                    return Optional.empty();
+                });
     }
 
     public Optional<Outcome> delete(EventId id, String staff) {
@@ -133,25 +162,36 @@ public class RunSaleHandler {
         return whileOpen(release, "release resumed", pools::resume);
     }
 
-    /// The pool is changed outside a transaction, so that Redis has changed when this returns. If the
-    /// release ends meanwhile, its pool stays closed.
+    /// The pool is changed outside a transaction, so that Redis has changed when this returns. If
+    /// the release ends meanwhile, its pool stays closed.
     private Optional<Outcome> whileOpen(EventId id, String fact, Consumer<UUID> command) {
-        return changes.change(id, LockedSale::current).filter(Sale::isRelease).map(release -> {
-            if (release.status() != SaleStatus.OPEN) {
-                return new Outcome.Refused(release, new Refusal.WrongStatus("Only an open release can be paused and resumed"));
-            }
-            command.accept(id.value());
-            log.atInfo().addKeyValue("eventId", id).log(fact);
-            return new Outcome.Done(release);
-        });
+        return changes.change(id, LockedSale::current)
+                .filter(Sale::isRelease)
+                .map(release -> {
+                    if (release.status() != SaleStatus.OPEN) {
+                        return new Outcome.Refused(
+                                release,
+                                new Refusal.WrongStatus(
+                                        "Only an open release can be paused and resumed"));
+                    }
+                    command.accept(id.value());
+                    log.atInfo().addKeyValue("eventId", id).log(fact);
+                    return new Outcome.Done(release);
+                });
     }
 
     /// @param fact is logged unless the rule refuses
-    private Optional<Outcome> command(EventId id, String fact, Function<LockedSale, Optional<Refusal>> rule) {
-        Optional<Outcome> outcome = changes.change(id, locked -> {
-            var refusal = rule.apply(locked);
-            return refusal.isPresent() ? new Outcome.Refused(locked.current(), refusal.get()) : new Outcome.Done(locked.current());
-        });
+    private Optional<Outcome> command(
+            EventId id, String fact, Function<LockedSale, Optional<Refusal>> rule) {
+        Optional<Outcome> outcome =
+                changes.change(
+                        id,
+                        locked -> {
+                            var refusal = rule.apply(locked);
+                            return refusal.isPresent()
+                                    ? new Outcome.Refused(locked.current(), refusal.get())
+                                    : new Outcome.Done(locked.current());
+                        });
         if (outcome.orElse(null) instanceof Outcome.Done) {
             log.atInfo().addKeyValue("eventId", id).log(fact);
         }
@@ -161,7 +201,9 @@ public class RunSaleHandler {
     private Sale await(EventId id, Predicate<Sale> wanted, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var sale = sales.find(id).orElseThrow();
-        while (!wanted.test(sale) && System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
+        while (!wanted.test(sale)
+                && System.nanoTime() < deadline
+                && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             sale = sales.find(id).orElseThrow();
         }

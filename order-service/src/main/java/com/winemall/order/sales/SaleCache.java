@@ -1,30 +1,26 @@
 package com.winemall.order.sales;
 
-import java.util.List;
-import com.winemall.order.sales.core.Sale;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.EventId;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.notifications.NotificationListener;
 import com.winemall.starter.notifications.PostgresNotifications;
-import com.winemall.starter.commit.AfterCommit;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
-/// The sales that this instance has cached. All instances are notified of a change; if a notification
-/// is lost, the cache is outdated for at most two seconds.
+/// The sales that this instance has cached. All instances are notified of a change; if a
+/// notification is lost, the cache is outdated for at most two seconds.
 @Component
 public class SaleCache implements NotificationListener {
 
     private static final String CHANNEL = "sale_changed";
-    private static final int SALES_MAX =  10_000;
+    private static final int SALES_MAX = 10_000;
     private static final Duration REMEMBERED = Duration.ofSeconds(2);
-    
 
     private final Sales sales;
     private final PostgresNotifications notifications;
@@ -66,6 +62,4 @@ public class SaleCache implements NotificationListener {
     public void resync() {
         known.invalidateAll();
     }
-
-    
 }

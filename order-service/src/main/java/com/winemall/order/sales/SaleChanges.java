@@ -1,31 +1,20 @@
 package com.winemall.order.sales;
 
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.Topic;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.reply.AllotmentReply;
-import com.winemall.contracts.CancelReason;
-import java.time.Clock;
-import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
-import java.util.function.Consumer;
-import com.winemall.contracts.CustomerId;
-import com.winemall.starter.timer.DueRows;
-import com.winemall.contracts.EventId;
-import com.winemall.starter.FreshIds;
-import java.util.function.Function;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.sales.core.Leftover;
-import java.util.List;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.core.OrderTimes;
-import com.winemall.starter.outbox.Outbox;
-import com.winemall.starter.messaging.Outgoing;
-import com.winemall.order.orders.PlaceOrderHandler;
-import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
@@ -33,13 +22,25 @@ import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.SaleTimes;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.messaging.Outgoing;
+import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.timer.DueRows;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
-/// The one way to change sales: locks a sale or one share of it, lets a rule of the core decide, and
-/// stores and announces the result with its orders and messages. It joins the transaction under
+
+/// The one way to change sales: locks a sale or one share of it, lets a rule of the core decide,
+/// and stores and announces the result with its orders and messages. It joins the transaction under
 /// way, if there is one. It is also the timer of sales.
 @Component
 public class SaleChanges implements DueRows {
@@ -57,7 +58,17 @@ public class SaleChanges implements DueRows {
     private final FreshIds ids;
     private final Clock clock;
 
-    SaleChanges(Sales sales, SaleCache cache, ReleasePools pools, OrderBatches orders, PlaceOrderHandler placing, Outbox outbox, SaleTimes times, OrderTimes orderTimes, FreshIds ids, Clock clock) {
+    SaleChanges(
+            Sales sales,
+            SaleCache cache,
+            ReleasePools pools,
+            OrderBatches orders,
+            PlaceOrderHandler placing,
+            Outbox outbox,
+            SaleTimes times,
+            OrderTimes orderTimes,
+            FreshIds ids,
+            Clock clock) {
         this.sales = sales;
         this.cache = cache;
         this.pools = pools;
@@ -74,31 +85,49 @@ public class SaleChanges implements DueRows {
     @Transactional
     public Sale schedule(SaleKind kind, SalePlan plan, Leftover leftover) {
         var planned = Sale.planned(new EventId(ids.next()), kind, plan, leftover, clock.instant());
-        log.atInfo().addKeyValue("eventId", planned.id()).addKeyValue("kind", kind).addKeyValue("productId", plan.productId()).addKeyValue("quantity", plan.quantity()).addKeyValue("startsAt", plan.startsAt()).log("sale scheduled");
+        log.atInfo()
+                .addKeyValue("eventId", planned.id())
+                .addKeyValue("kind", kind)
+                .addKeyValue("productId", plan.productId())
+                .addKeyValue("quantity", plan.quantity())
+                .addKeyValue("startsAt", plan.startsAt())
+                .log("sale scheduled");
         return apply(planned, LockedSale::schedule);
     }
 
     /// @return empty if there is no such sale, or it was deleted
     @Transactional
     public <R> Optional<R> change(EventId id, Function<LockedSale, R> rule) {
-        return sales.lock(Set.of(id)).stream().filter(it -> it.deletedAt() == null).findAny().map(it -> decide(it, rule));
+        return sales.lock(Set.of(id)).stream()
+                .filter(it -> it.deletedAt() == null)
+                .findAny()
+                .map(it -> decide(it, rule));
     }
 
     /// @return empty if there is no such sale, or it was deleted
     @Transactional
-    public <R> Optional<R> changeShare(EventId id, CustomerId customer, Function<LockedShare, R> rule) {
-        return sales.lockShare(id, customer).filter(it -> it.deletedAt() == null).map(sale -> {
-            var share = new LockedShare(sale, customer, sales.recordsOf(id).holdingsOf(customer), context());
-            var result = rule.apply(share);
-            store(sale, share.effects());
-            return result;
-        });
+    public <R> Optional<R> changeShare(
+            EventId id, CustomerId customer, Function<LockedShare, R> rule) {
+        return sales.lockShare(id, customer)
+                .filter(it -> it.deletedAt() == null)
+                .map(sale -> {
+                    var share =
+                            new LockedShare(
+                                    sale,
+                                    customer,
+                                    sales.recordsOf(id).holdingsOf(customer),
+                                    context());
+                    var result = rule.apply(share);
+                    store(sale, share.effects());
+                    return result;
+                });
     }
 
     /// Applies product-service's replies. A repeated one has no effect.
     @Transactional
     public void apply(List<AllotmentReply> replies) {
-        // All are locked first, in one order. Each is read again, because an earlier reply may change it.
+        // All are locked first, in one order. Each is read again, because an earlier reply may
+        // change it.
         sales.lock(replies.stream().map(AllotmentReply::eventId).collect(Collectors.toSet()));
         replies.forEach(this::apply);
     }
@@ -106,9 +135,16 @@ public class SaleChanges implements DueRows {
     private void apply(AllotmentReply reply) {
         var sale = lock(reply.eventId());
         boolean isApplied = decide(sale, locked -> locked.apply(reply));
-        log.atInfo().addKeyValue("eventId", sale.id()).addKeyValue("reply", reply).log(isApplied ? "allotment reply applied" : "stale allotment reply ignored");
+        log.atInfo()
+                .addKeyValue("eventId", sale.id())
+                .addKeyValue("reply", reply)
+                .log(isApplied ? "allotment reply applied" : "stale allotment reply ignored");
         var transferTo = sale.leftover().releaseId();
-        if (isApplied && transferTo != null && reply instanceof AllotmentReply.AllotmentReturned returned && returned.quantity() > 0 && returned.unitsOfHeir() != null) {
+        if (isApplied
+                && transferTo != null
+                && reply instanceof AllotmentReply.AllotmentReturned returned
+                && returned.quantity() > 0
+                && returned.unitsOfHeir() != null) {
             takeTransfer(lock(transferTo), returned.unitsOfHeir());
         }
     }
@@ -116,8 +152,14 @@ public class SaleChanges implements DueRows {
     /// product-service has moved the rest of an allocation to a release, which now raises its
     /// quantity. If it cannot, the units go back to the stock at its end.
     private void takeTransfer(Sale release, int units) {
-        if (release.plan().quantity() < units && decide(release, it -> it.replan(release.plan().withQuantity(units))).isPresent()) {
-            log.atWarn().addKeyValue("eventId", release.id()).addKeyValue("status", release.status()).addKeyValue("units", units).log("release did not take the rest of an allocation");
+        if (release.plan().quantity() < units
+                && decide(release, it -> it.replan(release.plan().withQuantity(units)))
+                        .isPresent()) {
+            log.atWarn()
+                    .addKeyValue("eventId", release.id())
+                    .addKeyValue("status", release.status())
+                    .addKeyValue("units", units)
+                    .log("release did not take the rest of an allocation");
         }
     }
 
@@ -137,8 +179,8 @@ public class SaleChanges implements DueRows {
         return "sales";
     }
 
-    /// One sale may place thousands of orders. It also locks their customers, in an order that holds
-    /// only within the sale.
+    /// One sale may place thousands of orders. It also locks their customers, in an order that
+    /// holds only within the sale.
     @Override
     public int batchMax() {
         return 1;
@@ -152,14 +194,18 @@ public class SaleChanges implements DueRows {
     }
 
     private Sale lock(EventId id) {
-        return sales.lock(Set.of(id)).stream().findAny().orElseThrow(() -> new IllegalStateException("no sale " + id));
+        return sales.lock(Set.of(id)).stream()
+                .findAny()
+                .orElseThrow(() -> new IllegalStateException("no sale " + id));
     }
 
     private Sale apply(Sale before, Consumer<LockedSale> rule) {
-        return decide(before, locked -> {
-            rule.accept(locked);
-            return locked.current();
-        });
+        return decide(
+                before,
+                locked -> {
+                    rule.accept(locked);
+                    return locked.current();
+                });
     }
 
     private <R> R decide(Sale before, Function<LockedSale, R> rule) {
@@ -174,13 +220,18 @@ public class SaleChanges implements DueRows {
             cache.announce(after.id());
         }
         if (after.status() != before.status()) {
-            log.atInfo().addKeyValue("eventId", after.id()).addKeyValue("from", before.status()).addKeyValue("to", after.status()).log("sale status changed");
+            log.atInfo()
+                    .addKeyValue("eventId", after.id())
+                    .addKeyValue("from", before.status())
+                    .addKeyValue("to", after.status())
+                    .log("sale status changed");
         }
         return result;
     }
 
     private SaleContext context() {
-        return new SaleContext(clock.instant(), ids::next, times, orderTimes, pools, placing::unitsAllowed);
+        return new SaleContext(
+                clock.instant(), ids::next, times, orderTimes, pools, placing::unitsAllowed);
     }
 
     private void store(Sale sale, SaleEffects effects) {
@@ -189,10 +240,16 @@ public class SaleChanges implements DueRows {
         }
         if (!effects.cancelledOrders().isEmpty()) {
             var why = new Order.Cancellation(CancelReason.OPERATOR, sale.cancellationMessage());
-            orders.changeAll(effects.cancelledOrders(), batch -> batch.all().forEach(order -> order.cancel(why)));
+            orders.changeAll(
+                    effects.cancelledOrders(),
+                    batch -> batch.all().forEach(order -> order.cancel(why)));
         }
         sales.store(sale.id(), effects);
-        outbox.add(Stream.concat(effects.commands().stream().map(SaleChanges::outgoing), effects.notices().stream().map(SaleChanges::outgoing)).toList());
+        outbox.add(
+                Stream.concat(
+                                effects.commands().stream().map(SaleChanges::outgoing),
+                                effects.notices().stream().map(SaleChanges::outgoing))
+                        .toList());
     }
 
     private static Outgoing outgoing(AllotmentCommand command) {
@@ -201,7 +258,13 @@ public class SaleChanges implements DueRows {
 
     /// A repeated notice has the same id.
     public static Outgoing outgoing(QueueEvent notice) {
-        var id = "%s/%s/%d/%s".formatted(notice.eventId(), notice.customerId(), notice.ticket(), Topic.nameOf(notice.getClass()));
+        var id =
+                "%s/%s/%d/%s"
+                        .formatted(
+                                notice.eventId(),
+                                notice.customerId(),
+                                notice.ticket(),
+                                Topic.nameOf(notice.getClass()));
         return Outgoing.to(Topics.ORDER_QUEUES, id, notice);
     }
 }

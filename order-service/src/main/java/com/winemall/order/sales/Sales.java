@@ -2,16 +2,17 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SaleRecords;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// Stored sales. Only [SaleChanges] locks and writes them.
 public interface Sales {
 

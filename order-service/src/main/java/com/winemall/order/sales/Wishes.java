@@ -1,14 +1,15 @@
 package com.winemall.order.sales;
 
-import java.util.Collection;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import com.winemall.contracts.OrderId;
-import java.util.UUID;
 import com.winemall.order.sales.core.Wish;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// The stored wishes of releases. Those of an allocation are part of its shares.
 public interface Wishes {
 
@@ -36,8 +37,8 @@ public interface Wishes {
     /// Returns empty for the wish of a former customer, too.
     Optional<Wish> lock(EventId release, UUID id);
 
-    /// Stores wishes that have had their turn. If such an order is refused, only staff can grant its
-    /// wish again.
+    /// Stores wishes that have had their turn. If such an order is refused, only staff can grant
+    /// its wish again.
     void storeDecided(List<Wish> wishes);
 
     /// Lets staff grant the wishes again that these orders were for.

@@ -1,9 +1,9 @@
 package com.winemall.order.shop;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Map;
 

@@ -1,20 +1,21 @@
 package com.winemall.order.shop;
 
-import java.time.Instant;
 import com.winemall.contracts.LocalizedText;
-import org.jspecify.annotations.Nullable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
-/// The one row that has the present or the next holiday. It always exists, so that two operators who
-/// plan a holiday at the same moment do not both insert it.
+/// The one row that has the present or the next holiday. It always exists, so that two operators
+/// who plan a holiday at the same moment do not both insert it.
 @Entity
 public final class HolidayPlan {
 
     static final boolean THE_ONE = true;
 
     @SuppressWarnings({"UnusedVariable", "FieldCanBeFinal"}) // JPA reads and sets it.
-    @Id private boolean id = THE_ONE;
+    @Id
+    private boolean id = THE_ONE;
 
     private @Nullable Instant closedAt;
     private @Nullable Instant openAt;
@@ -23,7 +24,9 @@ public final class HolidayPlan {
 
     /// Returns null if no holiday is planned.
     @Nullable Holiday holiday() {
-        return closedAt == null || openAt == null ? null : new Holiday(closedAt, openAt, new LocalizedText(messageKo, messageEn));
+        return closedAt == null || openAt == null
+                ? null
+                : new Holiday(closedAt, openAt, new LocalizedText(messageKo, messageEn));
     }
 
     void set(Holiday holiday) {

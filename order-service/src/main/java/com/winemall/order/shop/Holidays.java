@@ -1,17 +1,12 @@
 package com.winemall.order.shop;
 
-import java.util.function.Consumer;
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.utc;
-
-import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.notifications.NotificationListener;
 import com.winemall.starter.notifications.PostgresNotifications;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 

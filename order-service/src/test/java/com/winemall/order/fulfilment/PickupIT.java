@@ -1,10 +1,5 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.order.Answer;
-import com.winemall.order.Client;
-import com.winemall.order.OrderServiceTest;
-import com.winemall.order.Saga;
-import com.winemall.order.Shop;
 import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +9,11 @@ import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Saga;
+import com.winemall.order.Shop;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

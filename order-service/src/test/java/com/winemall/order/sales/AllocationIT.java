@@ -1,7 +1,5 @@
 package com.winemall.order.sales;
 
-import java.util.stream.Gatherers;
-import org.junit.jupiter.api.Tag;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.WINDOW;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -34,10 +32,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -137,7 +137,8 @@ class AllocationIT {
     }
 
     @Test
-    void a_customer_does_not_wait_for_another_one_who_is_taking_a_share(@Autowired SaleChanges changes) {
+    void a_customer_does_not_wait_for_another_one_who_is_taking_a_share(
+            @Autowired SaleChanges changes) {
         plan(4, "");
         list(kim, 2, lee, 2);
 
@@ -151,16 +152,31 @@ class AllocationIT {
     void five_thousand_customers_take_their_shares_at_once() {
         warehouse.has(merchant.wine, 5_000);
         plan(5_000, "");
-        var crowd = IntStream.range(0, 5_000).mapToObj(i -> members.add("Guest " + i, true)).toList();
-        csv("PUT", "", crowd.stream().map(it -> it.email() + ",1").collect(Collectors.joining("\n"))).expect(200);
+        var crowd =
+                IntStream.range(0, 5_000).mapToObj(i -> members.add("Guest " + i, true)).toList();
+        csv(
+                        "PUT",
+                        "",
+                        crowd.stream()
+                                .map(it -> it.email() + ",1")
+                                .collect(Collectors.joining("\n")))
+                .expect(200);
         var clients = crowd.stream().map(this::as).toList();
 
         long start = System.nanoTime();
-        var statuses = clients.stream().gather(Gatherers.mapConcurrent(200, it -> it.post(event("/entries"), "{}").status())).toList();
+        var statuses =
+                clients.stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        200, it -> it.post(event("/entries"), "{}").status()))
+                        .toList();
 
-        System.out.printf("5,000 shares were taken in %d ms%n", Duration.ofNanos(System.nanoTime() - start).toMillis());
+        System.out.printf(
+                "5,000 shares were taken in %d ms%n",
+                Duration.ofNanos(System.nanoTime() - start).toMillis());
         assertThat(statuses).containsOnly(201);
-        assertThat(admin.get("/api/allocations/" + id).at("/totals/taken").asInt()).isEqualTo(5_000);
+        assertThat(admin.get("/api/allocations/" + id).at("/totals/taken").asInt())
+                .isEqualTo(5_000);
         assertThat(brokenRules()).isEmpty();
     }
 
@@ -175,9 +191,19 @@ class AllocationIT {
         admin.post(event("/cancellation"), "{\"message\":\"Corked.\"}").expect(200);
 
         as(kim).awaitStatus(paid, "CANCELLED");
-        var done = await().until(() -> admin.get(event("/cancellation")), it -> it.at("/finished").asBoolean());
+        var done =
+                await().until(
+                                () -> admin.get(event("/cancellation")),
+                                it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(1);
-        assertThat(notices.await(2, it -> it instanceof QueueEvent.EventCalledOff && it.eventId().equals(id))).extracting(QueueEvent::customerId).containsExactlyInAnyOrder(kim.id(), lee.id());
+        assertThat(
+                        notices.await(
+                                2,
+                                it ->
+                                        it instanceof QueueEvent.EventCalledOff
+                                                && it.eventId().equals(id)))
+                .extracting(QueueEvent::customerId)
+                .containsExactlyInAnyOrder(kim.id(), lee.id());
         assertThat(take(lee, 2, "late").code()).isEqualTo("EVENT_CLOSED");
         assertThat(give(park, 1).code()).isEqualTo("WRONG_STATUS");
         assertThat(merchant.view(id).text("calledOff")).isEqualTo("Corked.");
@@ -384,8 +410,7 @@ class AllocationIT {
     void the_rest_goes_to_the_release_that_the_merchant_chose() {
         var start = Instant.now().plus(Duration.ofDays(9));
         var release =
-                merchant.created(
-                        SalePlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
+                merchant.created(SalePlanJson.plan().startsAt(start).endsAt(start.plusSeconds(60)));
         var unknown = plan(4, restFor(UUID.randomUUID()));
         plan(4, restFor(release));
         warehouse.passesOn(4, 14);
@@ -394,7 +419,7 @@ class AllocationIT {
 
         assertThat(unknown.invalidField()).isEqualTo("leftover.releaseId");
         awaitStatus("CLOSED");
-        assertThat(warehouse.heirOf(id)).isEqualTo(release);
+        assertThat(warehouse.transferOf(id)).isEqualTo(release);
         assertThat(merchant.view(release).text("quantity")).isEqualTo("14");
     }
 

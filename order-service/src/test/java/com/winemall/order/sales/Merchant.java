@@ -87,11 +87,13 @@ final class Merchant implements AutoCloseable {
     public void close() {
         try (warehouse) {
             planned.forEach(event -> command(event, "close"));
-            jdbc.sql("""
+            jdbc.sql(
+                            """
                             update sale set due_at = now() + interval '1 day'
                             where status in ('SETTLED', 'RETURNING')
                               and due_at < now() + interval '1 minute'
-                            """).update();
+                            """)
+                    .update();
         }
     }
 }

@@ -34,8 +34,8 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
-import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.live.GatewayFeed;
+import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.Counter;
@@ -204,7 +204,9 @@ class ReleaseSaleIT {
         var results = open(Topics.ORDER_ENTRIES);
         var event = merchant.opened(plan().quantity(10));
         var account = newGuest();
-var guest = account.withToken(TestTokens.secondAccount(account.id(), Instant.now().plusSeconds(60)));
+        var guest =
+                account.withToken(
+                        TestTokens.secondAccount(account.id(), Instant.now().plusSeconds(60)));
         enter(event, newGuest()).expect(201);
 
         var answer = enter(event, guest);
@@ -212,7 +214,8 @@ var guest = account.withToken(TestTokens.secondAccount(account.id(), Instant.now
         answer.assertProblem(403, "INELIGIBLE");
         assertThat(statistic(event, "ineligible")).isEqualTo(1);
         assertThat(statistic(event, "requests")).isEqualTo(2);
-        assertThat(results.await(it -> it.customerId().equals(account.id())).outcome()).isEqualTo("INELIGIBLE");
+        assertThat(results.await(it -> it.customerId().equals(account.id())).outcome())
+                .isEqualTo("INELIGIBLE");
     }
 
     @Test
@@ -595,18 +598,14 @@ var guest = account.withToken(TestTokens.secondAccount(account.id(), Instant.now
         var event = merchant.created(plan().quantity(10).startsAt(Instant.now().plusSeconds(600)));
         await().until(() -> merchant.view(event).has("missing"));
 
-        
         warehouse.has(wine, 10);
-        jdbc.sql(
-                        "update sale set due_at = due_at - interval '30 seconds' where id = ?")
+        jdbc.sql("update sale set due_at = due_at - interval '30 seconds' where id = ?")
                 .param(event.value())
                 .update();
 
         await().until(() -> !merchant.view(event).has("missing"));
         assertThat(merchant.storedStatus(event)).isEqualTo("SCHEDULED");
     }
-
-    
 
     @Test
     void an_event_without_enough_stock_at_its_start_retries() {

@@ -45,6 +45,8 @@ class SafeguardsIT {
     @Test
     void a_lottery_follows_the_secret_whose_hash_was_announced(@TempDir Path directory)
             throws Exception {
+        // The first sale after a start can take longer than this lottery.
+        merchant.opened(plan());
         var start = Instant.now().plusSeconds(5);
         var event =
                 merchant.created(

@@ -42,7 +42,7 @@ final class Warehouse implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean silent;
     private volatile int rest;
-    private volatile int unitsOfHeir;
+    private volatile int unitsOfTarget;
 
     Warehouse() {
         thread = Thread.ofVirtual().start(this::run);
@@ -68,13 +68,13 @@ final class Warehouse implements AutoCloseable {
         asked.forEach(this::answer);
     }
 
-    /// @param inAll what the heir has with these units
+    /// @param inAll what the other sale has with these units
     void passesOn(int units, int inAll) {
         rest = units;
-        unitsOfHeir = inAll;
+        unitsOfTarget = inAll;
     }
 
-    EventId heirOf(EventId event) {
+    EventId transferOf(EventId event) {
         return heard(ReturnAllotment.class, event).findAny().orElseThrow().heir();
     }
 
@@ -124,7 +124,7 @@ final class Warehouse implements AutoCloseable {
                                     it.commandId(),
                                     it.eventId(),
                                     rest,
-                                    it.heir() == null ? null : unitsOfHeir));
+                                    it.heir() == null ? null : unitsOfTarget));
             default -> {}
         }
     }

@@ -179,6 +179,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("nightly")
     void the_tab_key_reaches_every_control_of_every_page(Page page) {
         logIn(page, address);
         Map<String, List<?>> unreached = new HashMap<>();

@@ -122,25 +122,26 @@ final class EventStock {
         var open = allotments.open(command.eventId());
         var reply = allotments.close(command);
         endEarmark(command.eventId());
-        var heir = command.heir();
+        var transferTo = command.heir();
         if (open != null) {
-            passOn(open.units().productId(), open.rest(), heir);
+            passOn(open.units().productId(), open.rest(), transferTo);
         }
-        return heir == null
+        return transferTo == null
                 ? reply
                 : new AllotmentReturned(
-                        reply.commandId(), reply.eventId(), reply.quantity(), unitsOf(heir));
+                        reply.commandId(), reply.eventId(), reply.quantity(), unitsOf(transferTo));
     }
 
-    /// The heir gets the units ahead of the queue, so that they are never for sale in between.
-    private void passOn(ProductId productId, int units, @Nullable EventId heir) {
-        if (heir == null || units == 0 || !sells(heir, productId)) {
+    /// The other sale gets the units ahead of the queue, so that they are never for sale in
+    /// between.
+    private void passOn(ProductId productId, int units, @Nullable EventId transferTo) {
+        if (transferTo == null || units == 0 || !sells(transferTo, productId)) {
             release(productId, units);
             return;
         }
         var stock = StockBatch.loaded(stocks, productId);
         stock.release(units);
-        keep(heir, stock, units);
+        keep(transferTo, stock, units);
     }
 
     private int unitsOf(EventId eventId) {

@@ -39,9 +39,6 @@ import picocli.CommandLine.Spec;
         })
 public final class DemoCommand implements Callable<Integer> {
 
-    /// Share of customers who are not eligible for the sale event.
-    private static final double INELIGIBLE = 0.1;
-
     /// Long enough for all customers of the sale event to get an answer, and for the admitted to
     /// pay, on a slow machine.
     private static final Duration RUSH_WINDOW = Duration.ofMinutes(3);
@@ -136,7 +133,7 @@ public final class DemoCommand implements Callable<Integer> {
     int rush() throws InterruptedException {
         var context = Context.current();
         var admin = context.adminToken();
-        var settings = context.settings().withPaymentWindow(RUSH_WINDOW).withIneligible(INELIGIBLE);
+        var settings = context.settings().withPaymentWindow(RUSH_WINDOW);
         boolean allHold;
         try (var window = ShortWindow.open(context, settings, out())) {
             allHold = new SaleEventDemo(context.mall(), admin, window.length(), out()).run();

@@ -148,7 +148,6 @@ public final class UpCommand implements Runnable {
                 port,
                 paymentWindow,
                 reservationWindow,
-                Settings.DEFAULT.ineligible(),
                 limits,
                 adultCheck,
                 !separate && instances == 1,

@@ -61,7 +61,7 @@ public final class SaleEventDemo extends Demo {
         step("The event closes.");
         mall.post("/api/events/" + event + "/close", admin, Map.of()).expect(200);
         await("it is closed", () -> event(event).get("status").asString().equals("CLOSED"));
-        checkTotals(wine, event, rush);
+        checkTotals(wine, event);
         return finish();
     }
 
@@ -71,12 +71,12 @@ public final class SaleEventDemo extends Demo {
         rush.run(customers);
         var admitted = rush.withOutcome("ADMITTED");
         var waiting = rush.withOutcome("WAITING");
-        int eligible = CUSTOMERS - rush.withOutcome("INELIGIBLE").size();
+
         check("clicks answered", 2L * CUSTOMERS, rush.answers());
         check("customers admitted", UNITS, admitted.size());
         check("numbered 1 to 100", Rush.areNumbered(admitted, UNITS));
-        check("eligible customers in the queue", eligible - UNITS, waiting.size());
-        check("positions without gaps", Rush.areNumbered(waiting, eligible - UNITS));
+        check("customers in the queue", CUSTOMERS - UNITS, waiting.size());
+        check("positions without gaps", Rush.areNumbered(waiting, CUSTOMERS - UNITS));
         await("their orders are decided", () -> hasNone(admitted, "PENDING"));
         check("orders of the admitted (NOTPAYED)", UNITS, count(admitted, "NOTPAYED"));
         return rush;
@@ -140,14 +140,12 @@ public final class SaleEventDemo extends Demo {
         check("orders paid then (PREPARING)", FREED, count(buyers, "PREPARING"));
     }
 
-    private void checkTotals(String wine, String event, Rush rush) {
+    private void checkTotals(String wine, String event) {
         var totals = get("/api/events/" + event + "/statistics");
         check("counted: admitted", UNITS + FREED, totals.get("admitted").asLong());
         check("counted: paid", UNITS, totals.get("paid").asLong());
         check("counted: timed out", FREED, totals.get("timedOut").asLong());
-        check(
-                "counted: ineligible, at least each click",
-                totals.get("ineligible").asLong() >= 2L * rush.withOutcome("INELIGIBLE").size());
+
         var audit = get("/api/events/" + event + "/audit");
         check("event: sold", UNITS, audit.get("sold").asLong());
         check("event: drift", 0, audit.get("drift").asLong());

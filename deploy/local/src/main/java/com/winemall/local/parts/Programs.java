@@ -244,7 +244,7 @@ final class Programs {
         command.add("--spring.kafka.admin.operation-timeout=30s");
         command.add("--winemall.orders.payment-window=" + settings.paymentWindow());
         command.add("--winemall.orders.reservation-window=" + settings.reservationWindow());
-        command.add("--winemall.events.simulated-ineligible-rate=" + settings.ineligible());
+
         command.add("--winemall.shop.adult-check=" + settings.adultCheck());
         // An argument would override the variable, which the services inherit.
         if (System.getenv("WINEMALL_SHOP_URL") == null) {

@@ -15,7 +15,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// The options of the last `./mall up`, stored for later commands.
 ///
 /// @param port of the gateway
-/// @param ineligible share of customers who are not eligible for sale events
 /// @param limits `wide` allows one address to act as thousands of customers; `production` has the
 ///   real limits
 /// @param adultCheck `OFF`, `ORDER` or `ACCESS`: what needs a proof of age
@@ -26,7 +25,6 @@ public record Settings(
         int port,
         Duration paymentWindow,
         Duration reservationWindow,
-        double ineligible,
         String limits,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String adultCheck,
         boolean oneProcess,
@@ -43,7 +41,6 @@ public record Settings(
                     8080,
                     Duration.ofMinutes(5),
                     Duration.ofHours(24),
-                    0,
                     "wide",
                     "OFF",
                     false,
@@ -55,25 +52,11 @@ public record Settings(
     }
 
     public Settings withPaymentWindow(Duration other) {
-        return new Settings(
-                port, other, reservationWindow, ineligible, limits, adultCheck, oneProcess, scale);
-    }
-
-    public Settings withIneligible(double share) {
-        return new Settings(
-                port,
-                paymentWindow,
-                reservationWindow,
-                share,
-                limits,
-                adultCheck,
-                oneProcess,
-                scale);
+        return new Settings(port, other, reservationWindow, limits, adultCheck, oneProcess, scale);
     }
 
     public Settings withOneProcess(boolean one) {
-        return new Settings(
-                port, paymentWindow, reservationWindow, ineligible, limits, adultCheck, one, scale);
+        return new Settings(port, paymentWindow, reservationWindow, limits, adultCheck, one, scale);
     }
 
     public Settings withInstances(String service, int count) {
@@ -84,14 +67,7 @@ public record Settings(
             other.put(service, count);
         }
         return new Settings(
-                port,
-                paymentWindow,
-                reservationWindow,
-                ineligible,
-                limits,
-                adultCheck,
-                oneProcess,
-                other);
+                port, paymentWindow, reservationWindow, limits, adultCheck, oneProcess, other);
     }
 
     public int instances(String service) {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 
 /// Kills the servers and the process of all services during orders, payments and a sale event.
 @Tag(OpenMall.ONE_PROCESS)
-@Tag("slow")
+@Tag("nightly")
 class AllInOneKillIT {
 
     @Nested

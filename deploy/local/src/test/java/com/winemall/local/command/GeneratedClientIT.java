@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Compares `docs/openapi.yaml` with the running shop.
-@Tag("slow")
+@Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)
 class GeneratedClientIT {
 

@@ -79,7 +79,9 @@ class RealPageIT {
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
         assertHeading(page, "Paid. The shop is getting your wine ready");
-        page.waitForCondition(() -> sent.stream().anyMatch(it -> it.contains("/refunds")));
+        for (var last : List.of("/refunds", "/timeline")) {
+            page.waitForCondition(() -> sent.stream().anyMatch(it -> it.contains(last)));
+        }
 
         var bench = shapes(RecordedVisit.of(SHOP, sale, generated, "WITH_TOKEN"));
 

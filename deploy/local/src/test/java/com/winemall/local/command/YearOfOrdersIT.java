@@ -106,8 +106,7 @@ class YearOfOrdersIT {
                 .until(() ->
                         YearOfOrders.exists(
                                 "orders",
-                                "sale where id = '%s' and status = 'CLOSED'"
-                                        .formatted(release)));
+                                "sale where id = '%s' and status = 'CLOSED'".formatted(release)));
         eventually()
                 .until(() ->
                         YearOfOrders.exists(

@@ -129,7 +129,6 @@ class PickupDemoTest {
                         usual.port(),
                         usual.paymentWindow(),
                         usual.reservationWindow(),
-                        usual.ineligible(),
                         usual.limits(),
                         adultCheck,
                         true,

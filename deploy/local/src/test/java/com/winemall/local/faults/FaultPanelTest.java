@@ -53,7 +53,6 @@ class FaultPanelTest {
                         gateway.getAddress().getPort(),
                         usual.paymentWindow(),
                         usual.reservationWindow(),
-                        usual.ineligible(),
                         usual.limits(),
                         usual.adultCheck(),
                         true,

@@ -20,9 +20,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-
-/// Sends notifications, and receives those of all instances on a connection of its own. A
-/// service that has a [NotificationListener] imports this class.
+/// Sends notifications, and receives those of all instances on a connection of its own. A service
+/// that has a [NotificationListener] imports this class.
 public class PostgresNotifications extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresNotifications.class);

@@ -1,11 +1,11 @@
 package com.winemall.starter.web;
 
-import io.swagger.v3.oas.annotations.tags.Tag;
 import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
 import static org.springframework.http.MediaType.APPLICATION_PROBLEM_JSON_VALUE;
 
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.info.License;
@@ -57,8 +57,11 @@ public class OpenApiAutoConfiguration {
                 return operation.tags(new ArrayList<>(List.of(declared.tags())));
             }
             var controller = handler.getBeanType();
-var tag = controller.getAnnotation(Tag.class);
-var subject = tag == null ? controller.getSimpleName().replaceFirst("Controller$", "") : tag.name();
+            var tag = controller.getAnnotation(Tag.class);
+            var subject =
+                    tag == null
+                            ? controller.getSimpleName().replaceFirst("Controller$", "")
+                            : tag.name();
             return operation
                     .tags(new ArrayList<>(List.of(subject)))
                     .operationId(

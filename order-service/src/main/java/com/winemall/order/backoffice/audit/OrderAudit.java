@@ -25,7 +25,7 @@ class OrderAudit {
     }
 
     /// What the audit of the whole shop compares with the stock. To the stock, a sale whose rest is
-/// kept for staff is like any other that has ended and still has its units.
+    /// kept for staff is like any other that has ended and still has its units.
     @Bean
     AuditFacts saleEvents() {
         return new AuditFacts(

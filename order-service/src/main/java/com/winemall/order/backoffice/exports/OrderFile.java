@@ -1,11 +1,11 @@
 package com.winemall.order.backoffice.exports;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.order.orders.core.Order;
 import com.winemall.settings.ShopCurrency;
+import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.CsvWriter;
 import java.io.IOException;
 import java.io.OutputStream;

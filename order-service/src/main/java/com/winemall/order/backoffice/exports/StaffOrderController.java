@@ -1,15 +1,15 @@
 package com.winemall.order.backoffice.exports;
 
-import com.winemall.order.orders.web.OrderView;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.Orders;
-import com.winemall.spreadsheets.Days;
-import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.web.OrderView;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.ShopCurrency;
+import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.PageOf;

@@ -2,10 +2,10 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.order.backoffice.statement.MoneyMovements.Kind;
 import com.winemall.order.backoffice.statement.MoneyMovements.Movement;
-import com.winemall.spreadsheets.Days;
-import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.ShopCurrency;
+import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;

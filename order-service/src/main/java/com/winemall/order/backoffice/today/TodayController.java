@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.today;
 
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
-import com.winemall.spreadsheets.Days;
 import com.winemall.settings.ConsumerLaw;
+import com.winemall.spreadsheets.Days;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Clock;
 import java.time.Instant;

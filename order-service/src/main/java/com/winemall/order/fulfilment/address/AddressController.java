@@ -1,9 +1,9 @@
 package com.winemall.order.fulfilment.address;
 
-import com.winemall.order.orders.PostalCodes;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.address.AddressSearch.Answer;
 import com.winemall.order.fulfilment.address.EarlierAddresses.EarlierAddress;
+import com.winemall.order.orders.PostalCodes;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;

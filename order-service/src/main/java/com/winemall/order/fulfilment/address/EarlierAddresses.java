@@ -1,16 +1,17 @@
 package com.winemall.order.fulfilment.address;
 
-import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Fulfilment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
+
 /// The addresses in a customer's orders. There is no second copy that would have to be exported or
 /// deleted.
 @Component
@@ -28,11 +29,17 @@ class EarlierAddresses {
 
     /// Returns each address once, beginning with the one that was used last.
     List<EarlierAddress> of(CustomerId customer) {
-        var hidden = forgotten.findByCustomerId(customer.value()).stream().map(ForgottenAddress::orderId).collect(Collectors.toSet());
+        var hidden =
+                forgotten.findByCustomerId(customer.value()).stream()
+                        .map(ForgottenAddress::orderId)
+                        .collect(Collectors.toSet());
         Map<Fulfilment.Address, EarlierAddress> newest = new LinkedHashMap<>();
         for (var delivery : orders.deliveriesOf(customer)) {
             if (!hidden.contains(delivery.orderId())) {
-                newest.putIfAbsent(delivery.address(), new EarlierAddress(delivery.orderId(), delivery.address(), delivery.note()));
+                newest.putIfAbsent(
+                        delivery.address(),
+                        new EarlierAddress(
+                                delivery.orderId(), delivery.address(), delivery.note()));
             }
         }
         return newest.values().stream().limit(MAX).toList();
@@ -44,11 +51,14 @@ class EarlierAddresses {
     @Transactional
     boolean forget(CustomerId customer, OrderId order) {
         var deliveries = orders.deliveriesOf(customer);
-        var named = deliveries.stream().filter(it -> it.orderId().equals(order)).findAny().orElse(null);
+        var named =
+                deliveries.stream().filter(it -> it.orderId().equals(order)).findAny().orElse(null);
         if (named == null) {
             return false;
         }
-        deliveries.stream().filter(it -> it.address().equals(named.address())).forEach(it -> forgotten.add(it.orderId().value(), customer.value()));
+        deliveries.stream()
+                .filter(it -> it.address().equals(named.address()))
+                .forEach(it -> forgotten.add(it.orderId().value(), customer.value()));
         return true;
     }
 

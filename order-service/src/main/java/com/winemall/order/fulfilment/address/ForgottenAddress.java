@@ -1,9 +1,9 @@
 package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.OrderId;
-import java.util.UUID;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import java.util.UUID;
 
 /// Marks an order whose address the customer no longer wants to be offered.
 @Entity
@@ -17,8 +17,6 @@ public final class ForgottenAddress {
     /// For JPA, which sets the fields afterwards.
     @SuppressWarnings("NullAway.Init")
     private ForgottenAddress() {}
-
-    
 
     OrderId orderId() {
         return new OrderId(orderId);

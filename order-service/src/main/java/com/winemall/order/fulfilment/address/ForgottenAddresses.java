@@ -13,6 +13,7 @@ public interface ForgottenAddresses extends Repository<ForgottenAddress, UUID> {
 
     /// Ignores a mark that exists, so that both requests of a double click succeed.
     @Modifying
-    @Query("insert into ForgottenAddress (orderId, customerId) values (:orderId, :customerId) on conflict do nothing")
+    @Query(
+            "insert into ForgottenAddress (orderId, customerId) values (:orderId, :customerId) on conflict do nothing")
     void add(UUID orderId, UUID customerId);
 }

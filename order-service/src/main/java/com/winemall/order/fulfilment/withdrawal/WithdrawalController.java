@@ -2,10 +2,10 @@ package com.winemall.order.fulfilment.withdrawal;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.fulfilment.withdrawal.WithdrawHandler.Outcome;
 import com.winemall.order.fulfilment.withdrawal.Withdrawal.Status;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;

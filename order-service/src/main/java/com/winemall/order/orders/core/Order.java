@@ -33,21 +33,48 @@ public final class Order {
     }
 
     /// Creates the order of a checkout, which the customer or a member of staff has filled in.
-    public static Order placed(OrderId id, CustomerId customer, List<LineItem> lines, WhenOutOfStock whenOutOfStock, Checkout checkout, @Nullable Fulfilment fulfilment, OrderTimes times, Instant now) {
+    public static Order placed(
+            OrderId id,
+            CustomerId customer,
+            List<LineItem> lines,
+            WhenOutOfStock whenOutOfStock,
+            Checkout checkout,
+            @Nullable Fulfilment fulfilment,
+            OrderTimes times,
+            Instant now) {
         var origin = checkout.placedBy() == null ? OrderOrigin.CHECKOUT : OrderOrigin.STAFF;
-        var order = pending(new Placement(id, customer, new Terms(origin, whenOutOfStock, null, null), now, now.plus(times.waitMax())), lines, checkout, times);
+        var order =
+                pending(
+                        new Placement(
+                                id,
+                                customer,
+                                new Terms(origin, whenOutOfStock, null, null),
+                                now,
+                                now.plus(times.waitMax())),
+                        lines,
+                        checkout,
+                        times);
         order.state.fulfilment = fulfilment;
         return order;
     }
 
     /// Creates an order that a limited sale places for a customer.
-    public static Order ofSale(OrderId id, CustomerId customer, LineItem line, Terms terms, OrderTimes times, Instant now) {
+    public static Order ofSale(
+            OrderId id,
+            CustomerId customer,
+            LineItem line,
+            Terms terms,
+            OrderTimes times,
+            Instant now) {
         var placement = new Placement(id, customer, terms, now, now.plus(times.waitMax()));
         return pending(placement, List.of(line), Checkout.NONE, times);
     }
 
-    private static Order pending(Placement placement, List<LineItem> lines, Checkout checkout, OrderTimes times) {
-        var state = new OrderState(checkout, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, placement.at);
+    private static Order pending(
+            Placement placement, List<LineItem> lines, Checkout checkout, OrderTimes times) {
+        var state =
+                new OrderState(
+                        checkout, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, placement.at);
         state.dueAt = placement.at.plus(times.outcomeTimeout());
         return new Order(placement, state);
     }
@@ -155,12 +182,19 @@ public final class Order {
 
     void choose(Fulfilment wanted, long deliveryCost, Instant now) {
         state.fulfilment = wanted;
-        setBill(new Bill(state.bill.lines(), state.bill.subtotal(), state.bill.discount(), deliveryCost), now);
+        setBill(
+                new Bill(
+                        state.bill.lines(),
+                        state.bill.subtotal(),
+                        state.bill.discount(),
+                        deliveryCost),
+                now);
     }
 
     void changeAddress(Fulfilment wanted, Instant now) {
         state.fulfilment = wanted;
-        state.addressChangedAt = state.status == OrderStatus.PREPARING ? now : state.addressChangedAt;
+        state.addressChangedAt =
+                state.status == OrderStatus.PREPARING ? now : state.addressChangedAt;
         nextVersion(now);
     }
 
@@ -182,7 +216,9 @@ public final class Order {
     void withdrawShipment(Instant now) {
         var numbers = Objects.requireNonNull(state.shipment).trackingNumbers();
         state.withdrawnNumbers =
-                Stream.concat(state.withdrawnNumbers.stream(), numbers.stream()).distinct().toList();
+                Stream.concat(state.withdrawnNumbers.stream(), numbers.stream())
+                        .distinct()
+                        .toList();
         state.shipment = null;
         move(OrderStatus.PREPARING, null, now);
     }
@@ -212,7 +248,8 @@ public final class Order {
     /// The customer does not see this, so the version stays.
     void acceptTerms(String termsVersion) {
         var was = state.checkout;
-        state.checkout = new Checkout(was.couponCode(), termsVersion, was.traceparent(), was.placedBy());
+        state.checkout =
+                new Checkout(was.couponCode(), termsVersion, was.traceparent(), was.placedBy());
         changed = true;
     }
 
@@ -313,10 +350,10 @@ public final class Order {
 
     public WhenOutOfStock whenOutOfStock() {
         return placement.terms.whenOutOfStock;
-}
+    }
 
-public OrderOrigin origin() {
-return placement.terms.origin;
+    public OrderOrigin origin() {
+        return placement.terms.origin;
     }
 
     public @Nullable EventId eventId() {
@@ -423,13 +460,20 @@ return placement.terms.origin;
     /// The part of an order that never changes.
     ///
     /// @param waitUntil when the order leaves the queue for stock at the latest
-    public record Placement(OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {}
+    public record Placement(
+            OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {}
 
     /// Where an order comes from, and how it gets its stock.
     ///
-    /// @param eventId the sale from whose allotment the order draws; absent if it draws from the stock
-    /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's default
-    public record Terms(OrderOrigin origin, WhenOutOfStock whenOutOfStock, @Nullable EventId eventId, @Nullable Duration reservationWindow) {}
+    /// @param eventId the sale from whose allotment the order draws; absent if it draws from the
+    ///   stock
+    /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's
+    ///   default
+    public record Terms(
+            OrderOrigin origin,
+            WhenOutOfStock whenOutOfStock,
+            @Nullable EventId eventId,
+            @Nullable Duration reservationWindow) {}
 
     /// @param termsVersion of the merchant's terms that the customer was shown
     /// @param traceparent of the sampled trace in which the order was placed
@@ -445,8 +489,6 @@ return placement.terms.origin;
 
     /// A member of staff, with the name at that time.
     public record Staff(CustomerId id, String name) {}
-
-    
 
     /// @param note only staff read it
     /// @param message what staff wrote for the customer

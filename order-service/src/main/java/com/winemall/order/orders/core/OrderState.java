@@ -4,6 +4,7 @@ import com.winemall.contracts.CancelReason;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /// The part of an order that changes. The fields are public so that a stored order can be restored.
 /// Afterwards only its [Order] has this object, and only the rules change it.
 ///
@@ -25,10 +26,12 @@ public final class OrderState {
 
     public @Nullable Instant paymentDueAt;
 
-    /// Is present if a cancellation was requested while the saga was deciding, or has words of staff.
+    /// Is present if a cancellation was requested while the saga was deciding, or has words of
+    /// staff.
     public Order.@Nullable Cancellation cancellation;
 
-    /// When [LockedOrder#handleDue] is called next. An ended order keeps it until its saga has ended, too.
+    /// When [LockedOrder#handleDue] is called next. An ended order keeps it until its saga has
+    /// ended, too.
     public @Nullable Instant dueAt;
 
     /// The version of the last outcome that was applied.
@@ -60,7 +63,12 @@ public final class OrderState {
     /// Whether all money was refunded after the order had left the shop.
     public boolean refunded;
 
-    public OrderState(Order.Checkout checkout, Bill bill, OrderStatus status, long version, Instant updatedAt) {
+    public OrderState(
+            Order.Checkout checkout,
+            Bill bill,
+            OrderStatus status,
+            long version,
+            Instant updatedAt) {
         this.checkout = checkout;
         this.bill = bill;
         this.status = status;

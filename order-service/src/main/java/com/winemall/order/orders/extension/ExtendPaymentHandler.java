@@ -1,16 +1,16 @@
 package com.winemall.order.orders.extension;
 
-import com.winemall.order.orders.OrderTable;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderTable;
+import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.ExtensionRules.Outcome;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.PaymentSettings;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

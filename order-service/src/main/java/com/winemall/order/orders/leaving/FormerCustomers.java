@@ -1,6 +1,5 @@
 package com.winemall.order.orders.leaving;
 
-import java.util.Set;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -10,12 +9,13 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.Departures;
-import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.settings.Retention;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -127,7 +127,11 @@ class FormerCustomers extends BatchListener<UserEvent> {
         var before = utc(clock.instant().minus(retention.contracts()));
         Set<OrderId> due;
         do {
-            due = ids(jdbc.sql(WITH_PERSONAL_DATA).param("before", before).param("max", ERASED_AT_ONCE));
+            due =
+                    ids(
+                            jdbc.sql(WITH_PERSONAL_DATA)
+                                    .param("before", before)
+                                    .param("max", ERASED_AT_ONCE));
             batches.changeAll(due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
             logErased(due.size());
         } while (due.size() == ERASED_AT_ONCE);

@@ -1,13 +1,12 @@
 package com.winemall.order.orders.persistence;
 
-import com.winemall.order.orders.Disputes;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Disputes;
 import com.winemall.order.orders.core.OrderDispute;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;

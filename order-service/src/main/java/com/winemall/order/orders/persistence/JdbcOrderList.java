@@ -3,9 +3,9 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
+import com.winemall.order.orders.core.Order;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

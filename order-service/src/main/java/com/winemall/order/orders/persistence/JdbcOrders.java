@@ -1,25 +1,25 @@
 package com.winemall.order.orders.persistence;
 
-import java.util.Objects;
-import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import java.util.UUID;
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Payment;
-import com.winemall.order.orders.Orders;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -32,9 +32,10 @@ class JdbcOrders implements Orders {
     private static final String UPDATE_WITH_PAYMENTS =
             "with orders as (" + UPDATE + ") " + PaymentRows.TABLE.upsert();
 
-    private static final RowMapper<CurrentStatus> CURRENT_STATUS = new SimplePropertyRowMapper<>(CurrentStatus.class);
+    private static final RowMapper<CurrentStatus> CURRENT_STATUS =
+            new SimplePropertyRowMapper<>(CurrentStatus.class);
 
-private final JdbcClient jdbc;
+    private final JdbcClient jdbc;
 
     JdbcOrders(JdbcClient jdbc) {
         this.jdbc = jdbc;
@@ -108,7 +109,8 @@ private final JdbcClient jdbc;
 
     @Override
     public List<Delivery> deliveriesOf(CustomerId customer) {
-        return jdbc.sql("""
+        return jdbc.sql(
+                        """
                         select id, fulfilment, delivery_note from customer_order
                         where customer_id = :customer and fulfilment ->> 'type' = 'DELIVERY'
                         order by id desc
@@ -116,14 +118,19 @@ private final JdbcClient jdbc;
                 .param("customer", customer.value())
                 .query((row, _) -> {
                     var wanted = Objects.requireNonNull(OrderRows.fulfilment(row));
-                    return new Delivery(new OrderId(row.getObject("id", UUID.class)), Objects.requireNonNull(wanted.address()), wanted.note());
+                    return new Delivery(
+                            new OrderId(row.getObject("id", UUID.class)),
+                            Objects.requireNonNull(wanted.address()),
+                            wanted.note());
                 })
                 .list();
     }
 
     @Override
-    public List<CurrentStatus> currentStatuses(Collection<CustomerId> customers, Instant since, int max) {
-        return jdbc.sql("""
+    public List<CurrentStatus> currentStatuses(
+            Collection<CustomerId> customers, Instant since, int max) {
+        return jdbc.sql(
+                        """
                         select %1$s
                         from unnest(:customers::uuid[]) as wanted (customer)
                         cross join lateral (
@@ -137,7 +144,9 @@ private final JdbcClient jdbc;
                             limit :each
                         ) as shown
                         order by id
-                        """.formatted("id, customer_id, status, reason, position::bigint, version, updated_at"))
+                        """
+                                .formatted(
+                                        "id, customer_id, status, reason, position::bigint, version, updated_at"))
                 .param("customers", texts(customers, CustomerId::value))
                 .param("since", utc(since))
                 .param("each", max)

@@ -5,10 +5,10 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Charge;
-import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Payments.UnderWay;
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.Payment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package com.winemall.order.orders.persistence;
 
-import com.winemall.order.orders.Refunds;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
 import com.winemall.starter.jdbc.SqlTable;

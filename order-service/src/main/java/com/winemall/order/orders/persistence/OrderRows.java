@@ -1,9 +1,5 @@
 package com.winemall.order.orders.persistence;
 
-import java.util.stream.Collectors;
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.order.orders.core.OrderState;
-import java.util.stream.Stream;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.SqlTable.column;
@@ -23,6 +19,8 @@ import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Order.Cancellation;
 import com.winemall.order.orders.core.Order.Shipment;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.OrderState;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Pickup;
 import com.winemall.starter.jdbc.SqlTable;
@@ -32,6 +30,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,7 +65,7 @@ final class OrderRows {
                                     "text",
                                     it -> convert(it.checkout().placedBy(), Order.Staff::name)),
                             column("origin", "text", Order::origin),
-column("event_id", "uuid", Order::eventId),
+                            column("event_id", "uuid", Order::eventId),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
                                     "reservation_seconds",
@@ -134,7 +134,7 @@ column("event_id", "uuid", Order::eventId),
                             column("pickup", "jsonb", it -> json(it.pickup())),
                             column("received_at", "timestamptz", Order::receivedAt),
                             column("hold", "text", Order::hold),
-column("terms_version", "text", it -> it.checkout().termsVersion()),
+                            column("terms_version", "text", it -> it.checkout().termsVersion()),
                             column("due_at", "timestamptz", Order::dueAt),
                             column("saga_version", "bigint", Order::sagaVersion),
                             column("version", "bigint", Order::version),
@@ -142,7 +142,11 @@ column("terms_version", "text", it -> it.checkout().termsVersion()),
 
     /// Names all columns that are written. `select *` would fail when a newer version adds a column
     /// during a rolling update.
-    static final String SELECT = Stream.of(PLACED, CHANGED).flatMap(table -> Stream.of(table.names().split(", "))).distinct().collect(Collectors.joining(", ", "select ", " from customer_order\n"));
+    static final String SELECT =
+            Stream.of(PLACED, CHANGED)
+                    .flatMap(table -> Stream.of(table.names().split(", ")))
+                    .distinct()
+                    .collect(Collectors.joining(", ", "select ", " from customer_order\n"));
 
     private OrderRows() {}
 
@@ -153,8 +157,19 @@ column("terms_version", "text", it -> it.checkout().termsVersion()),
                         row.getLong("subtotal"),
                         row.getLong("discount"),
                         row.getLong("delivery_cost"));
-        var checkout = new Order.Checkout(convert(row.getString("coupon_code"), CouponCode::new), row.getString("terms_version"), row.getString("traceparent"), placedBy(row));
-        var state = new OrderState(checkout, bill, OrderStatus.valueOf(row.getString("status")), row.getLong("version"), instant(row, "updated_at"));
+        var checkout =
+                new Order.Checkout(
+                        convert(row.getString("coupon_code"), CouponCode::new),
+                        row.getString("terms_version"),
+                        row.getString("traceparent"),
+                        placedBy(row));
+        var state =
+                new OrderState(
+                        checkout,
+                        bill,
+                        OrderStatus.valueOf(row.getString("status")),
+                        row.getLong("version"),
+                        instant(row, "updated_at"));
         state.reason = convert(row.getString("reason"), CancelReason::valueOf);
         state.position = row.getObject("position", Integer.class);
         state.paymentDueAt = instantOrNull(row, "payment_due_at");
@@ -177,9 +192,13 @@ column("terms_version", "text", it -> it.checkout().termsVersion()),
         return new Order.Placement(
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
-                new Order.Terms(OrderOrigin.valueOf(row.getString("origin")), WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
-                convert(row.getObject("event_id", UUID.class), EventId::new),
-                convert(row.getObject("reservation_seconds", Long.class), Duration::ofSeconds)),
+                new Order.Terms(
+                        OrderOrigin.valueOf(row.getString("origin")),
+                        WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
+                        convert(row.getObject("event_id", UUID.class), EventId::new),
+                        convert(
+                                row.getObject("reservation_seconds", Long.class),
+                                Duration::ofSeconds)),
                 instant(row, "placed_at"),
                 instant(row, "wait_until"));
     }
@@ -193,12 +212,17 @@ column("terms_version", "text", it -> it.checkout().termsVersion()),
 
     private static @Nullable Cancellation cancellation(ResultSet row) throws SQLException {
         var reason = convert(row.getString("cancel_reason"), CancelReason::valueOf);
-        return reason == null ? null : new Cancellation(reason, row.getString("cancel_note"), row.getString("cancel_message"));
+        return reason == null
+                ? null
+                : new Cancellation(
+                        reason, row.getString("cancel_note"), row.getString("cancel_message"));
     }
 
     static @Nullable Fulfilment fulfilment(ResultSet row) throws SQLException {
         var note = row.getString("delivery_note");
-        return convert(row.getString("fulfilment"), it -> JSON.readValue(it, Fulfilment.class).withNote(note));
+        return convert(
+                row.getString("fulfilment"),
+                it -> JSON.readValue(it, Fulfilment.class).withNote(note));
     }
 
     private static List<String> withdrawnNumbers(ResultSet row) throws SQLException {

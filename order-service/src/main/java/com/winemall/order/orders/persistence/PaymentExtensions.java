@@ -4,8 +4,8 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.OrderTable;
+import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.starter.jdbc.SqlTable;
 import java.util.List;
 import java.util.Set;

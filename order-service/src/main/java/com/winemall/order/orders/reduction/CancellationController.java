@@ -1,13 +1,13 @@
 package com.winemall.order.orders.reduction;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.CancelOrderHandler;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Cancelled;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
-import com.winemall.order.orders.CancelOrderHandler;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.idempotency.Idempotency;

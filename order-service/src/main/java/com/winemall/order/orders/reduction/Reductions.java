@@ -7,10 +7,10 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderTable;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.ReductionId;
-import com.winemall.order.orders.OrderTable;
 import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;

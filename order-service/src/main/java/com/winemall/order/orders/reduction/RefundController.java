@@ -2,15 +2,15 @@ package com.winemall.order.orders.reduction;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.web.OrderProblem;
-import com.winemall.order.orders.Refunds;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;

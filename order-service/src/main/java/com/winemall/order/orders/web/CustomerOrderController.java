@@ -2,9 +2,9 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.shop.Members;
-import com.winemall.order.orders.Orders;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;

@@ -2,10 +2,10 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;

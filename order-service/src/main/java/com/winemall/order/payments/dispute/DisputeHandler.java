@@ -1,10 +1,10 @@
 package com.winemall.order.payments.dispute;
 
-import com.winemall.order.orders.Disputes;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Disputes;
+import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.OrderDispute;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
-import com.winemall.order.orders.OrderBatches;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;

@@ -1,6 +1,8 @@
 package com.winemall.order.payments.reconciliation;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.Charge;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider;
@@ -13,9 +15,7 @@ import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.PaymentStatus;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
-import com.winemall.order.orders.Payments;
 import com.winemall.order.payments.dispute.DisputeHandler;
-import com.winemall.order.orders.Refunds;
 import com.winemall.starter.audit.Check;
 import com.winemall.starter.audit.Comparison;
 import java.time.Clock;

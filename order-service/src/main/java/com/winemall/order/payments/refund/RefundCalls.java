@@ -1,17 +1,17 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.Refunds;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundRules;
 import com.winemall.order.orders.core.RefundSteps;
-import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.payments.PaymentRefunds;
-import com.winemall.order.orders.Payments;
 import com.winemall.order.payments.dispute.DisputeHandler;
 import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;

@@ -1,11 +1,12 @@
 package com.winemall.order.payments.web;
 
-import com.winemall.order.orders.OrderBatches;
-import java.util.Set;
 import static com.winemall.order.orders.web.OrderProblem.refused;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.core.Charge;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.PayOrder;
@@ -14,11 +15,9 @@ import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.PaymentToken;
-import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.PayOrderHandler;
-import com.winemall.order.orders.PayerListener;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -31,6 +30,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -48,15 +48,19 @@ class PaymentController {
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
     private final Orders orders;
-private final OrderBatches batches;
+    private final OrderBatches batches;
     private final PayerListener payers;
 
     PaymentController(
-            PayOrderHandler paying, PaymentProvider provider, Orders orders, OrderBatches batches, PayerListener payers) {
+            PayOrderHandler paying,
+            PaymentProvider provider,
+            Orders orders,
+            OrderBatches batches,
+            PayerListener payers) {
         this.paying = paying;
         this.provider = provider;
         this.orders = orders;
-this.batches = batches;
+        this.batches = batches;
         this.payers = payers;
     }
 
@@ -79,9 +83,12 @@ this.batches = batches;
                     throw problem(refusal);
                 });
         payers.paying(order, caller.mailbox());
-        if (body != null && body.termsVersion() != null && order.checkout().termsVersion() == null) {
-var terms = body.termsVersion();
-batches.changeAll(Set.of(order.id()), batch -> batch.get(order.id()).acceptTerms(terms));
+        if (body != null
+                && body.termsVersion() != null
+                && order.checkout().termsVersion() == null) {
+            var terms = body.termsVersion();
+            batches.changeAll(
+                    Set.of(order.id()), batch -> batch.get(order.id()).acceptTerms(terms));
         }
         var charge = new Charge(order.id(), order.total(), 1, null);
         return switch (provider.begin(charge, pageOf(order, request))) {

@@ -1,5 +1,8 @@
 package com.winemall.order.payments.webhook;
 
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.core.Charge;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
@@ -12,11 +15,8 @@ import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.PaymentToken;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
 import com.winemall.order.payments.PayOrderHandler;
 import com.winemall.order.payments.PaymentRefunds;
-import com.winemall.order.orders.Payments;
 import com.winemall.order.payments.dispute.DisputeHandler;
 import java.time.Clock;
 import java.util.Set;

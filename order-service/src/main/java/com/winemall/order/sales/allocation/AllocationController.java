@@ -1,20 +1,18 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.sales.web.KnownSales;
-import org.jspecify.annotations.Nullable;
-import com.winemall.order.sales.RunSaleHandler;
-import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.core.SaleKind;
-import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.web.SaleViews;
-import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.web.AllocationStatus;
-import com.winemall.order.sales.Allocations;
-import com.winemall.order.sales.core.Leftover;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.sales.Allocations;
+import com.winemall.order.sales.RunSaleHandler;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleViews;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -26,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -44,7 +43,13 @@ class AllocationController {
     private final SaleViews views;
     private final Clock clock;
 
-    AllocationController(Allocations allocations, Sales sales, KnownSales known, RunSaleHandler running, SaleViews views, Clock clock) {
+    AllocationController(
+            Allocations allocations,
+            Sales sales,
+            KnownSales known,
+            RunSaleHandler running,
+            SaleViews views,
+            Clock clock) {
         this.allocations = allocations;
         this.sales = sales;
         this.known = known;
@@ -73,7 +78,8 @@ class AllocationController {
                                 plan.productId(),
                                 Objects.requireNonNull(plan.price()),
                                 plan.endsAt(),
-                                stage(allocation), allocation.cancellationMessage(),
+                                stage(allocation),
+                                allocation.cancellationMessage(),
                                 ShareView.of(share, holdings)));
     }
 
@@ -81,7 +87,8 @@ class AllocationController {
         if (allocation.offersShares(clock.instant())) {
             return Stage.OPEN;
         }
-        return allocation.cancellation() == null && allocation.status().compareTo(SaleStatus.SETTLED) <= 0
+        return allocation.cancellation() == null
+                        && allocation.status().compareTo(SaleStatus.SETTLED) <= 0
                 ? Stage.GRANTING
                 : Stage.CLOSED;
     }
@@ -89,7 +96,14 @@ class AllocationController {
     @Operation(summary = "List all allocations")
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
-        return PageOf.of(sales.page(SaleKind.ALLOCATION, paging.after(), paging.offset(), paging.size()), paging, () -> sales.count(SaleKind.ALLOCATION))
+        return PageOf.of(
+                        sales.page(
+                                SaleKind.ALLOCATION,
+                                paging.after(),
+                                paging.offset(),
+                                paging.size()),
+                        paging,
+                        () -> sales.count(SaleKind.ALLOCATION))
                 .map(allocation -> AllocationView.of(allocation, null));
     }
 
@@ -103,8 +117,8 @@ class AllocationController {
     @PutMapping("/{id}/leftover")
     AllocationView choose(@PathVariable UUID id, @Valid @RequestBody Leftover body) {
         var allocation = known.allocation(id);
-known.requireValid(body, allocation.plan(), "");
-return view(views.done(id, running.choose(allocation.id(), body)));
+        known.requireValid(body, allocation.plan(), "");
+        return view(views.done(id, running.choose(allocation.id(), body)));
     }
 
     private AllocationView view(Sale allocation) {
@@ -112,14 +126,15 @@ return view(views.done(id, running.choose(allocation.id(), body)));
     }
 
     /// @param price of one unit in minor units
-/// @param calledOff the merchant's words, if the allocation was called off
+    /// @param calledOff the merchant's words, if the allocation was called off
     record OwnAllocation(
             EventId eventId,
             String name,
             ProductId productId,
             long price,
             Instant endsAt,
-            Stage status, @Nullable String calledOff,
+            Stage status,
+            @Nullable String calledOff,
             @JsonUnwrapped ShareView share) {}
 
     enum Stage {

@@ -1,14 +1,14 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.web.AllocationStatus;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.Leftover;
-import com.winemall.order.sales.core.Share;
-import com.winemall.contracts.EventId;
-import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.Share;
+import com.winemall.order.sales.web.AllocationStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

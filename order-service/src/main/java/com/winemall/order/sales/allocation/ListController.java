@@ -1,27 +1,26 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.starter.web.AgeCheck;
-import com.winemall.order.orders.Buyers;
-import java.util.function.Function;
-import com.winemall.order.sales.web.KnownSales;
-import com.winemall.order.sales.core.LockedSale;
-import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.sales.web.SaleViews;
-import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.Allocations;
-import com.winemall.order.sales.core.Refusal;
-import com.winemall.order.sales.core.Share;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.shop.Holidays;
-import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.Allocations.LoggedAction;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.allocation.ShareView.ShareOrder;
+import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.Share;
+import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleProblem;
+import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.shop.Holidays;
 import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.PageOf;
@@ -47,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -72,11 +72,11 @@ class ListController {
 
     private final Allocations allocations;
     private final Sales sales;
-private final KnownSales known;
-private final SaleChanges changes;
-private final SaleViews views;
-private final Buyers buyers;
-private final AgeCheck age;
+    private final KnownSales known;
+    private final SaleChanges changes;
+    private final SaleViews views;
+    private final Buyers buyers;
+    private final AgeCheck age;
     private final Members members;
     private final Idempotency idempotency;
     private final Clock clock;
@@ -84,7 +84,12 @@ private final AgeCheck age;
 
     ListController(
             Allocations allocations,
-            Sales sales, KnownSales known, SaleChanges changes, SaleViews views, Buyers buyers, AgeCheck age,
+            Sales sales,
+            KnownSales known,
+            SaleChanges changes,
+            SaleViews views,
+            Buyers buyers,
+            AgeCheck age,
             Members members,
             Idempotency idempotency,
             Clock clock,
@@ -92,11 +97,11 @@ private final AgeCheck age;
         this.holidays = holidays;
         this.allocations = allocations;
         this.sales = sales;
-this.known = known;
-this.changes = changes;
-this.views = views;
-this.buyers = buyers;
-this.age = age;
+        this.known = known;
+        this.changes = changes;
+        this.views = views;
+        this.buyers = buyers;
+        this.age = age;
         this.members = members;
         this.idempotency = idempotency;
         this.clock = clock;
@@ -191,20 +196,23 @@ this.age = age;
 
     private AllocationView set(UUID id, CheckedList list, Caller caller) {
         var quantities = list.quantities();
-        return change(id, locked -> {
-            var refusal = locked.list().replace(quantities, caller.name()).orElse(null);
-            if (refusal instanceof Refusal.LessThanTaken(int row, int taken)) {
-                throw list.lessThanTaken(row, taken);
-            }
-            if (refusal != null) {
-                throw views.problem(locked.current(), refusal);
-            }
-            return AllocationView.of(locked.current(), locked.list().holdings());
-        });
+        return change(
+                id,
+                locked -> {
+                    var refusal = locked.list().replace(quantities, caller.name()).orElse(null);
+                    if (refusal instanceof Refusal.LessThanTaken(int row, int taken)) {
+                        throw list.lessThanTaken(row, taken);
+                    }
+                    if (refusal != null) {
+                        throw views.problem(locked.current(), refusal);
+                    }
+                    return AllocationView.of(locked.current(), locked.list().holdings());
+                });
     }
 
     private <R> R change(UUID id, Function<LockedSale, R> rule) {
-        return changes.change(known.allocation(id).id(), rule).orElseThrow(() -> SaleProblem.notFound(id));
+        return changes.change(known.allocation(id).id(), rule)
+                .orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     /// A list from what customers have bought. Changes nothing.
@@ -269,7 +277,16 @@ this.age = age;
                 body,
                 () -> {
                     var draw =
-                            change(id, it -> views.placed(it.current(), it.list().give(member.id(), body.quantity(), caller.name())));
+                            change(
+                                    id,
+                                    it ->
+                                            views.placed(
+                                                    it.current(),
+                                                    it.list()
+                                                            .give(
+                                                                    member.id(),
+                                                                    body.quantity(),
+                                                                    caller.name())));
                     return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
                             .body(ShareOrder.of(draw));
                 });
@@ -281,7 +298,10 @@ this.age = age;
     PageOf<LoggedAction> log(@PathVariable UUID id, @Valid Paging paging) {
         paging.refuseAfter();
         var allocation = known.allocation(id);
-        return PageOf.of(allocations.log(allocation.id(), paging.offset(), paging.size()), paging, () -> allocations.countLog(allocation.id()));
+        return PageOf.of(
+                allocations.log(allocation.id(), paging.offset(), paging.size()),
+                paging,
+                () -> allocations.countLog(allocation.id()));
     }
 
     private Map<CustomerId, Member> byId(List<CustomerId> ids, HttpServletRequest request) {

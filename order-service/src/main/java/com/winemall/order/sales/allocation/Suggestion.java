@@ -1,7 +1,6 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.order.orders.Buyers.Buyer;
-import com.winemall.contracts.CustomerId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -32,6 +31,4 @@ final class Suggestion {
         }
         return shares;
     }
-
-    
 }

@@ -2,6 +2,7 @@ package com.winemall.order.sales.core;
 
 import java.time.Instant;
 import java.util.Optional;
+
 /// The part of a sale that depends on how it admits its customers: through a pool or by a list.
 /// [LockedSale] calls these methods at the steps of the sale's life.
 sealed interface AdmissionRules permits PoolRules, ListRules {

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param action TAKEN, GRANTED or GIVEN
 public record Draw(
-        
         LogEntry.Action action,
         CustomerId customerId,
         OrderId orderId,

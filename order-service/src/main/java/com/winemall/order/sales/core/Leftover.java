@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Where the units go that neither shares nor wishes have taken.
 ///
-/// @param releaseId for [Destination#RELEASE] only: the release of the same product to which they are transferred
+/// @param releaseId for [Destination#RELEASE] only: the release of the same product to which they
+///   are transferred
 public record Leftover(@NotNull Destination to, @Nullable EventId releaseId) {
 
     public static final Leftover FOR_SALE = new Leftover(Destination.SALE, null);

@@ -1,18 +1,18 @@
 package com.winemall.order.sales.core;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.order.sales.core.LogEntry.Action;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import com.winemall.contracts.order.QueueEvent;
 import java.util.SequencedMap;
 import java.util.function.LongFunction;
-import com.winemall.order.sales.core.LogEntry.Action;
+import org.jspecify.annotations.Nullable;
 
 /// An allocation admits the customers on the merchant's list. These are the rules that need the
 /// whole list; what one customer does with a share is in [LockedShare].
@@ -55,7 +55,10 @@ public final class ListRules implements AdmissionRules {
                 return Optional.of(new Refusal.LessThanTaken(next.size(), taken));
             }
             var before = holdings().shareOf(row.getKey());
-            next.add(before == null ? Share.of(row.getKey(), next.size(), row.getValue()) : before.listed(next.size(), row.getValue()));
+            next.add(
+                    before == null
+                            ? Share.of(row.getKey(), next.size(), row.getValue())
+                            : before.listed(next.size(), row.getValue()));
         }
         List<Share> dropped = new ArrayList<>();
         for (var share : holdings().shares()) {
@@ -83,7 +86,8 @@ public final class ListRules implements AdmissionRules {
         var before = holdings().shareOf(share.customerId());
         list.put(share);
         if (share.removed()) {
-            // This customer has an order. The mail about a withdrawn offer would say that nothing is owed.
+            // This customer has an order. The mail about a withdrawn offer would say that nothing
+            // is owed.
             if (before != null && !before.removed()) {
                 list.note(Action.UNLISTED, share.customerId(), 0, staff);
             }
@@ -97,7 +101,9 @@ public final class ListRules implements AdmissionRules {
         list.remove(customer);
         list.note(Action.UNLISTED, customer, 0, staff);
         if (areOffersOut()) {
-            tell(ticket -> new QueueEvent.AllocationWithdrawn(sale.id, customer, ticket, sale.plan.name(), sale.now));
+            tell(ticket ->
+                    new QueueEvent.AllocationWithdrawn(
+                            sale.id, customer, ticket, sale.plan.name(), sale.now));
         }
     }
 
@@ -160,7 +166,16 @@ public final class ListRules implements AdmissionRules {
 
     private void offer(Share share) {
         if (areOffersOut() && !share.removed()) {
-            tell(ticket -> new QueueEvent.AllocationOffered(sale.id, share.customerId(), ticket, sale.plan.name(), share.quantity(), price(), sale.plan.endsAt(), sale.now));
+            tell(ticket ->
+                    new QueueEvent.AllocationOffered(
+                            sale.id,
+                            share.customerId(),
+                            ticket,
+                            sale.plan.name(),
+                            share.quantity(),
+                            price(),
+                            sale.plan.endsAt(),
+                            sale.now));
         }
     }
 
@@ -178,7 +193,16 @@ public final class ListRules implements AdmissionRules {
             boolean hasDecided = share.declined() || holdings().ordered(customer, Action.TAKEN) > 0;
             if (share.quantity() > 0 && !hasDecided && !share.removed() && !share.hasLeft()) {
                 list.note(Action.REMINDED, customer, share.quantity(), null);
-                tell(ticket -> new QueueEvent.AllocationEnding(sale.id, customer, ticket, sale.plan.name(), share.quantity(), price(), sale.plan.endsAt(), sale.now));
+                tell(ticket ->
+                        new QueueEvent.AllocationEnding(
+                                sale.id,
+                                customer,
+                                ticket,
+                                sale.plan.name(),
+                                share.quantity(),
+                                price(),
+                                sale.plan.endsAt(),
+                                sale.now));
             }
         }
     }
@@ -186,12 +210,18 @@ public final class ListRules implements AdmissionRules {
     @Override
     public Optional<Refusal> whyNotChangedTo(SalePlan next) {
         var plan = sale.plan;
-        boolean keepsOffers = next.name().equals(plan.name()) && next.startsAt().equals(plan.startsAt()) && !next.endsAt().isBefore(plan.endsAt());
+        boolean keepsOffers =
+                next.name().equals(plan.name())
+                        && next.startsAt().equals(plan.startsAt())
+                        && !next.endsAt().isBefore(plan.endsAt());
         if (areOffersOut() && !keepsOffers) {
-            return Refusal.wrongStatus("The offers were sent: name and start stay, and the end can only be later");
+            return Refusal.wrongStatus(
+                    "The offers were sent: name and start stay, and the end can only be later");
         }
         int listed = holdings().listed();
-        return next.quantity() < listed ? Optional.of(new Refusal.TooFewUnits(listed, next.quantity())) : Optional.empty();
+        return next.quantity() < listed
+                ? Optional.of(new Refusal.TooFewUnits(listed, next.quantity()))
+                : Optional.empty();
     }
 
     /// Customers are reminded again before a later end.
@@ -206,14 +236,19 @@ public final class ListRules implements AdmissionRules {
 
     @Override
     public Optional<Refusal> openNow() {
-        setPlan(sale.plan.between(LockedSale.earlier(sale.plan.startsAt(), sale.now), sale.plan.endsAt()));
+        setPlan(
+                sale.plan.between(
+                        LockedSale.earlier(sale.plan.startsAt(), sale.now), sale.plan.endsAt()));
         return Optional.empty();
     }
 
     @Override
     public void closeNow() {
         var plan = sale.plan;
-        setPlan(plan.between(LockedSale.earlier(plan.startsAt(), sale.now), LockedSale.earlier(plan.endsAt(), sale.now)));
+        setPlan(
+                plan.between(
+                        LockedSale.earlier(plan.startsAt(), sale.now),
+                        LockedSale.earlier(plan.endsAt(), sale.now)));
     }
 
     @Override

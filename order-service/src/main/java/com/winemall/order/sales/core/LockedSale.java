@@ -1,27 +1,27 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.product.AllotmentCommand;
-import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.CommandId;
-import java.time.Duration;
 import com.winemall.contracts.EventId;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
-import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.order.QueueEvent.EventCalledOff;
+import com.winemall.contracts.product.AllotmentCommand;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
-import com.winemall.contracts.product.AllotmentCommand.AllotStock;
-import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
-import com.winemall.contracts.order.QueueEvent.EventCalledOff;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// The life of a limited sale, in the transaction that has locked it: its plan, its units, its start
-/// and end, its wishes and its rest, its cancellation and its deletion. Releases and allocations
-/// differ only in their [AdmissionRules] and their [WishPolicy].
+/// The life of a limited sale, in the transaction that has locked it: its plan, its units, its
+/// start and end, its wishes and its rest, its cancellation and its deletion. Releases and
+/// allocations differ only in their [AdmissionRules] and their [WishPolicy].
 ///
 /// The caller stores [#current] and the [#effects]. A rule that refuses has changed nothing.
 public final class LockedSale {
@@ -102,7 +102,8 @@ public final class LockedSale {
             return Refusal.wrongStatus("Units are being set aside; try again in a moment");
         }
         if (status != SaleStatus.SCHEDULED && !next.canGrowFrom(plan)) {
-            return Refusal.wrongStatus("The units are set aside: wine and price stay, and the quantity can only grow");
+            return Refusal.wrongStatus(
+                    "The units are set aside: wine and price stay, and the quantity can only grow");
         }
         var refusal = admission.whyNotChangedTo(next);
         if (refusal.isPresent()) {
@@ -151,16 +152,18 @@ public final class LockedSale {
     }
 
     /// Closes the sale, and lets the timer cancel its orders and tell its customers. All its units
-/// go back to the stock. A repeated
-    /// cancellation keeps the first message, cancels what can be cancelled by then, and tells no
-    /// customer twice.
+    /// go back to the stock. A repeated cancellation keeps the first message, cancels what can be
+    /// cancelled by then, and tells no customer twice.
     public void cancel(String message) {
-        cancellation = cancellation == null ? new SaleCancellation(message, now, null, 0, now) : cancellation.after(List.of(), now);
-if (!hasReturnedUnits()) {
-leftover = Leftover.FOR_SALE;
-}
-close();
-reconsiderKeptUnits();
+        cancellation =
+                cancellation == null
+                        ? new SaleCancellation(message, now, null, 0, now)
+                        : cancellation.after(List.of(), now);
+        if (!hasReturnedUnits()) {
+            leftover = Leftover.FOR_SALE;
+        }
+        close();
+        reconsiderKeptUnits();
     }
 
     /// Hides a sale that was planned by mistake (ADR 50), and returns its units to the stock.
@@ -206,21 +209,23 @@ reconsiderKeptUnits();
 
     // Time.
 
-    /// Takes the step that is due, or repeats a request that was not answered. A step of the
+    /// Takes the step that is due first, or repeats a request that was not answered. A step of the
     /// cancellation gets a transaction of its own, because it locks orders, and other transactions
     /// lock orders before pools.
     public void handleDue() {
-        if (isDue(dueAt)) {
-            switch (status) {
-                case SCHEDULED, ALLOTTING -> requestUnits();
-                case OPEN -> keepOpen();
-                case CLOSING -> keepClosing();
-                case SETTLED -> handOutRest();
-                case RETURNING -> ask(returnAllotment());
-                case KEPT, CLOSED -> throw new IllegalStateException(id + " has nothing to do in " + status);
-            }
-        } else if (cancellation != null && isDue(cancellation.dueAt())) {
+        var stepAt = cancellation == null ? null : cancellation.dueAt();
+        if (cancellation != null && stepAt != null && (dueAt == null || stepAt.isBefore(dueAt))) {
             cancellation = nextStepOf(cancellation);
+            return;
+        }
+        switch (status) {
+            case SCHEDULED, ALLOTTING -> requestUnits();
+            case OPEN -> keepOpen();
+            case CLOSING -> keepClosing();
+            case SETTLED -> handOutRest();
+            case RETURNING -> ask(returnAllotment());
+            case KEPT, CLOSED ->
+                    throw new IllegalStateException(id + " has nothing to do in " + status);
         }
     }
 
@@ -289,8 +294,10 @@ reconsiderKeptUnits();
     private void handOutRest() {
         boolean isBusy = cancellation == null ? wishes.grant() : !cancellation.isFinished();
         var transferTo = leftover.releaseId();
-        var target = transferTo == null || admission.free() == 0 ? null : records.statusOf(transferTo);
-        boolean isForStaff = leftover.to() == Leftover.Destination.STAFF || (target != null && target.isOver());
+        var target =
+                transferTo == null || admission.free() == 0 ? null : records.statusOf(transferTo);
+        boolean isForStaff =
+                leftover.to() == Leftover.Destination.STAFF || (target != null && target.isOver());
         if (isBusy || admission.awaitsOrders() || target == SaleStatus.ALLOTTING) {
             status = SaleStatus.SETTLED;
             dueAt = now.plus(times.returnInterval());
@@ -319,7 +326,15 @@ reconsiderKeptUnits();
         }
         var customers = records.participants(running.toldUntil(), CUSTOMERS_PER_STEP);
         for (var customer : customers) {
-            effects.notices().add(new EventCalledOff(id, customer, 0, plan.name(), running.message(), running.requestedAt()));
+            effects.notices()
+                    .add(
+                            new EventCalledOff(
+                                    id,
+                                    customer,
+                                    0,
+                                    plan.name(),
+                                    running.message(),
+                                    running.requestedAt()));
         }
         if (!orders.isEmpty() || !customers.isEmpty()) {
             return running.after(customers, now);
@@ -339,7 +354,8 @@ reconsiderKeptUnits();
         }
         switch (reply) {
             case StockEarmarked earmarked -> earmarked(earmarked.quantity());
-            case StockAllotted allotted when status == SaleStatus.ALLOTTING -> allotted(allotted.price());
+            case StockAllotted allotted when status == SaleStatus.ALLOTTING ->
+                    allotted(allotted.price());
             case StockAllotted allotted -> grown(allotted.quantity());
             case AllotmentRejected rejected -> rejected(rejected.available());
             case AllotmentReturned returned -> {
@@ -356,7 +372,11 @@ reconsiderKeptUnits();
             case SCHEDULED -> answers(reply, earmarkStock());
             case ALLOTTING -> answers(reply, allotStock());
             // An allotment only grows, so any answer with more units is true.
-            case OPEN, CLOSING -> reply instanceof StockAllotted allotted ? allotted.quantity() > plan.quantity() && (status == SaleStatus.OPEN || growsTo != null) : growsTo != null && answers(reply, allotStock());
+            case OPEN, CLOSING ->
+                    reply instanceof StockAllotted allotted
+                            ? allotted.quantity() > plan.quantity()
+                                    && (status == SaleStatus.OPEN || growsTo != null)
+                            : growsTo != null && answers(reply, allotStock());
             case RETURNING -> answers(reply, returnAllotment());
             case SETTLED, KEPT, CLOSED -> false;
         };
@@ -457,12 +477,22 @@ reconsiderKeptUnits();
     // A repeated command has the same id.
 
     private AllotmentCommand earmarkStock() {
-        return new EarmarkStock(new CommandId(id + "/earmark/" + requests), id, requests, plan.productId(), plan.quantity());
+        return new EarmarkStock(
+                new CommandId(id + "/earmark/" + requests),
+                id,
+                requests,
+                plan.productId(),
+                plan.quantity());
     }
 
     private AllotmentCommand allotStock() {
         int quantity = Objects.requireNonNullElse(growsTo, plan.quantity());
-        return new AllotStock(new CommandId(id + "/allotment/" + requests), id, plan.productId(), quantity, plan.price());
+        return new AllotStock(
+                new CommandId(id + "/allotment/" + requests),
+                id,
+                plan.productId(),
+                quantity,
+                plan.price());
     }
 
     private AllotmentCommand returnAllotment() {
@@ -482,10 +512,6 @@ reconsiderKeptUnits();
         return status == SaleStatus.RETURNING || status == SaleStatus.CLOSED;
     }
 
-    private boolean isDue(@Nullable Instant time) {
-        return time != null && !time.isAfter(now);
-    }
-
     static Instant earlier(Instant one, Instant other) {
         return one.isBefore(other) ? one : other;
     }
@@ -493,7 +519,21 @@ reconsiderKeptUnits();
     // What the caller stores and sends.
 
     public Sale current() {
-        return new Sale(id, stored.kind(), plan, leftover, status, opensAt, requests, growsTo, available, offers, cancellation, dueAt, stored.createdAt(), deletedAt);
+        return new Sale(
+                id,
+                stored.kind(),
+                plan,
+                leftover,
+                status,
+                opensAt,
+                requests,
+                growsTo,
+                available,
+                offers,
+                cancellation,
+                dueAt,
+                stored.createdAt(),
+                deletedAt);
     }
 
     public SaleEffects effects() {

@@ -1,11 +1,11 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.core.LogEntry.Action;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import com.winemall.order.sales.core.LogEntry.Action;
+import org.jspecify.annotations.Nullable;
 
 /// What one customer can do with a share of an allocation, in the transaction that has locked this
 /// share. The sale cannot change meanwhile, but other customers can take their shares: the list has
@@ -33,7 +33,9 @@ public final class LockedShare {
     public Placing take(int quantity, @Nullable String key) {
         var repeated = own.last(customer, it -> key != null && key.equals(it.requestKey()));
         if (repeated.isPresent()) {
-            return repeated.get().quantity() == quantity ? new Placing.Placed(repeated.get()) : new Placing.Refused(new Refusal.KeyReused());
+            return repeated.get().quantity() == quantity
+                    ? new Placing.Placed(repeated.get())
+                    : new Placing.Refused(new Refusal.KeyReused());
         }
         var refusal = whyNotOffered().or(() -> whyNotTaken(quantity));
         if (refusal.isPresent()) {
@@ -54,7 +56,9 @@ public final class LockedShare {
         if (quantity > left()) {
             return Optional.of(new Refusal.MoreThanTheShare(left()));
         }
-        return quantity > share().quantity() - own.drawn(customer, Action.TAKEN) ? Optional.of(new Refusal.NotBackYet()) : Optional.empty();
+        return quantity > share().quantity() - own.drawn(customer, Action.TAKEN)
+                ? Optional.of(new Refusal.NotBackYet())
+                : Optional.empty();
     }
 
     /// Ends the reminders. The share stays the customer's until the end.
@@ -87,7 +91,9 @@ public final class LockedShare {
         if (sale.offers().sentAt() == null || share == null || share.removed()) {
             return Optional.of(sale.refusalWithoutShare(now));
         }
-        return sale.offersShares(now) ? Optional.empty() : Optional.of(new Refusal.Ended(sale.plan().endsAt()));
+        return sale.offersShares(now)
+                ? Optional.empty()
+                : Optional.of(new Refusal.Ended(sale.plan().endsAt()));
     }
 
     /// Returns the units of the share that are in no live order.

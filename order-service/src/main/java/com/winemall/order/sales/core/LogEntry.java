@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// @param requestKey the idempotency key of the request that took a share
 /// @param staff name of the operator who did it
 public record LogEntry(
-        
         Instant at,
         Action action,
         @Nullable CustomerId customerId,

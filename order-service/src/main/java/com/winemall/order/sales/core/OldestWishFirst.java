@@ -1,11 +1,12 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.order.orders.core.LineItem;
-import java.util.Objects;
-import com.winemall.order.orders.core.Order;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import java.util.Objects;
+
 /// The wishes of a release get one unit each in turn, beginning with the oldest wish. Each wish has
 /// one turn and gets at most one order. While wishes are open, the release also waits for the units
 /// of orders that may end unpaid. Staff can grant the remaining wishes later, from the stock.
@@ -21,9 +22,18 @@ record OldestWishFirst(LockedSale sale) implements WishPolicy {
         if (open.isEmpty() || left.free() <= 0) {
             return !open.isEmpty() && left.mayGrow();
         }
-        var whole = open.stream().map(wish -> order(new OrderId(sale.context.ids().get()), wish, wish.quantity())).toList();
+        var whole =
+                open.stream()
+                        .map(wish ->
+                                order(new OrderId(sale.context.ids().get()), wish, wish.quantity()))
+                        .toList();
         var allowed = sale.context.limits().unitsAllowed(whole);
-        var dealt = RoundRobin.deal(whole.stream().mapToInt(order -> Objects.requireNonNull(allowed.get(order.id()))).toArray(), left.free());
+        var dealt =
+                RoundRobin.deal(
+                        whole.stream()
+                                .mapToInt(order -> Objects.requireNonNull(allowed.get(order.id())))
+                                .toArray(),
+                        left.free());
         for (int i = 0; i < dealt.length; i++) {
             var wish = open.get(i);
             if (dealt[i] > 0) {
@@ -36,8 +46,11 @@ record OldestWishFirst(LockedSale sale) implements WishPolicy {
     }
 
     private Order order(OrderId id, Wish wish, int quantity) {
-        var line = LineItem.agreed(sale.plan.productId(), quantity, Objects.requireNonNull(sale.plan.price()));
+        var line =
+                LineItem.agreed(
+                        sale.plan.productId(), quantity, Objects.requireNonNull(sale.plan.price()));
         var terms = sale.current().terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL);
-        return Order.ofSale(id, wish.customerId(), line, terms, sale.context.orderTimes(), sale.now);
+        return Order.ofSale(
+                id, wish.customerId(), line, terms, sale.context.orderTimes(), sale.now);
     }
 }

@@ -1,8 +1,9 @@
 package com.winemall.order.sales.core;
 
-import java.time.Instant;
 import com.winemall.firstcome.Lottery;
+import java.time.Instant;
 import java.util.Optional;
+
 /// A release admits its customers through a pool, first come, first served. The pool decides about
 /// entries without the sale's lock, so these rules only open, change and close it.
 final class PoolRules implements AdmissionRules {
@@ -42,9 +43,11 @@ final class PoolRules implements AdmissionRules {
 
     @Override
     public Optional<Refusal> whyNotChangedTo(SalePlan next) {
-        return sale.status() == SaleStatus.SCHEDULED || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
+        return sale.status() == SaleStatus.SCHEDULED
+                        || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
                 ? Optional.empty()
-                : Refusal.wrongStatus("Customers have seen the plan: only the end, the payment window and the quantity can change");
+                : Refusal.wrongStatus(
+                        "Customers have seen the plan: only the end, the payment window and the quantity can change");
     }
 
     /// A change that also asks for more units is repeated when they have come, so that it has no
@@ -69,9 +72,12 @@ final class PoolRules implements AdmissionRules {
             return Optional.empty();
         }
         if (sale.opensAt.isAfter(sale.now.plus(sale.context.times().allotmentLead()))) {
-            return Refusal.wrongStatus("Customers have been told until when they can enter the lottery");
+            return Refusal.wrongStatus(
+                    "Customers have been told until when they can enter the lottery");
         }
-        return pools().isPaused(sale.id) ? Refusal.wrongStatus("The release is paused; resume it instead") : Optional.empty();
+        return pools().isPaused(sale.id)
+                ? Refusal.wrongStatus("The release is paused; resume it instead")
+                : Optional.empty();
     }
 
     @Override
@@ -100,7 +106,9 @@ final class PoolRules implements AdmissionRules {
     /// Redis may have admissions that the database does not know yet.
     @Override
     public Optional<Refusal> withdraw(String staff) {
-        return sale.status() == SaleStatus.OPEN || sale.status() == SaleStatus.CLOSING ? Optional.of(new Refusal.StillOpen()) : Optional.empty();
+        return sale.status() == SaleStatus.OPEN || sale.status() == SaleStatus.CLOSING
+                ? Optional.of(new Refusal.StillOpen())
+                : Optional.empty();
     }
 
     private ReleasePools pools() {

@@ -1,9 +1,8 @@
 package com.winemall.order.sales.core;
 
-import java.util.Optional;
-import com.winemall.order.sales.web.AllocationStatus;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
+import java.util.Optional;
 
 /// Why a rule of a sale has changed nothing.
 public sealed interface Refusal {

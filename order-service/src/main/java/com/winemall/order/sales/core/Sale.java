@@ -1,11 +1,12 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.EventId;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
+import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.contracts.WhenOutOfStock;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
 /// A limited sale as it is stored. [LockedSale] has the rules that change it.
 ///
 /// @param id also names its allotment in product-service, and is the `eventId` of its orders
@@ -17,21 +18,54 @@ import com.winemall.contracts.WhenOutOfStock;
 ///   unanswered, and when the last request for an allotment was granted
 /// @param dueAt when [LockedSale#handleDue] has something to do next
 /// @param deletedAt absent unless it was planned by mistake, and is hidden (ADR 50)
-public record Sale(EventId id, SaleKind kind, SalePlan plan, Leftover leftover, SaleStatus status, Instant opensAt, int requests, @Nullable Integer growsTo, @Nullable Integer available, Offers offers, @Nullable SaleCancellation cancellation, @Nullable Instant dueAt, Instant createdAt, @Nullable Instant deletedAt) {
+public record Sale(
+        EventId id,
+        SaleKind kind,
+        SalePlan plan,
+        Leftover leftover,
+        SaleStatus status,
+        Instant opensAt,
+        int requests,
+        @Nullable Integer growsTo,
+        @Nullable Integer available,
+        Offers offers,
+        @Nullable SaleCancellation cancellation,
+        @Nullable Instant dueAt,
+        Instant createdAt,
+        @Nullable Instant deletedAt) {
 
     /// Creates a sale that has not asked for units yet: see [LockedSale#schedule].
-    public static Sale planned(EventId id, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
-        return new Sale(id, kind, plan, leftover, SaleStatus.SCHEDULED, plan.startsAt(), 0, null, null, Offers.NONE, null, null, now, null);
+    public static Sale planned(
+            EventId id, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
+        return new Sale(
+                id,
+                kind,
+                plan,
+                leftover,
+                SaleStatus.SCHEDULED,
+                plan.startsAt(),
+                0,
+                null,
+                null,
+                Offers.NONE,
+                null,
+                null,
+                now,
+                null);
     }
 
     /// Returns how many units it still needs to open, or 0 if that is not known.
     public int missing() {
-        return available == null || status != SaleStatus.SCHEDULED ? 0 : Math.max(0, plan.quantity() - available);
+        return available == null || status != SaleStatus.SCHEDULED
+                ? 0
+                : Math.max(0, plan.quantity() - available);
     }
 
     /// Returns whether product-service has not answered its last request for units yet.
     public boolean awaitsUnits() {
-        return status == SaleStatus.ALLOTTING || growsTo != null || (status == SaleStatus.SCHEDULED && available == null);
+        return status == SaleStatus.ALLOTTING
+                || growsTo != null
+                || (status == SaleStatus.SCHEDULED && available == null);
     }
 
     public boolean isRelease() {
@@ -51,7 +85,9 @@ public record Sale(EventId id, SaleKind kind, SalePlan plan, Leftover leftover, 
     /// Returns the answer for a customer who is not on the list of an allocation. Before the offers
     /// are sent, all customers get the same answer, so it does not tell who is on the list.
     public Refusal refusalWithoutShare(Instant now) {
-        return offers.sentAt() == null && now.isBefore(plan.endsAt()) ? new Refusal.NotOpen(plan.startsAt()) : new Refusal.NoShare();
+        return offers.sentAt() == null && now.isBefore(plan.endsAt())
+                ? new Refusal.NotOpen(plan.startsAt())
+                : new Refusal.NoShare();
     }
 
     /// Returns the terms of an order that draws from this sale's allotment.
@@ -66,7 +102,21 @@ public record Sale(EventId id, SaleKind kind, SalePlan plan, Leftover leftover, 
 
     /// Returns this sale without the due time, which changes often and which only the timer reads.
     public Sale withoutDueTime() {
-        return new Sale(id, kind, plan, leftover, status, opensAt, requests, growsTo, available, offers, cancellation, null, createdAt, deletedAt);
+        return new Sale(
+                id,
+                kind,
+                plan,
+                leftover,
+                status,
+                opensAt,
+                requests,
+                growsTo,
+                available,
+                offers,
+                cancellation,
+                null,
+                createdAt,
+                deletedAt);
     }
 
     /// What the customers on the list of an allocation were told.

@@ -3,8 +3,9 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.CustomerId;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// The merchant has called a sale off. Its orders are cancelled and its customers are told in steps
 /// of one transaction each, so that any instance can go on after a crash.
 ///
@@ -12,7 +13,12 @@ import java.util.UUID;
 /// @param toldUntil the id of the last customer who was told
 /// @param told how many customers were told
 /// @param dueAt when the next step is due; absent once the cancellation is finished
-public record SaleCancellation(String message, Instant requestedAt, @Nullable UUID toldUntil, int told, @Nullable Instant dueAt) {
+public record SaleCancellation(
+        String message,
+        Instant requestedAt,
+        @Nullable UUID toldUntil,
+        int told,
+        @Nullable Instant dueAt) {
 
     public boolean isFinished() {
         return dueAt == null;

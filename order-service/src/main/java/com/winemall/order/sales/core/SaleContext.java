@@ -1,18 +1,25 @@
 package com.winemall.order.sales.core;
 
-import java.util.Collection;
-import java.time.Instant;
-import java.util.Map;
-import com.winemall.order.orders.core.Order;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
-import java.util.function.Supplier;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
+
 /// What the rules of a sale are given from outside.
 ///
 /// @param now is read after the sale was locked
 /// @param ids for new orders
-public record SaleContext(Instant now, Supplier<UUID> ids, SaleTimes times, OrderTimes orderTimes, ReleasePools pools, UnpaidLimits limits) {
+public record SaleContext(
+        Instant now,
+        Supplier<UUID> ids,
+        SaleTimes times,
+        OrderTimes orderTimes,
+        ReleasePools pools,
+        UnpaidLimits limits) {
 
     /// The limit of the units that a customer may have ordered and not paid.
     @FunctionalInterface

@@ -1,6 +1,5 @@
 package com.winemall.order.sales.core;
 
-import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.ProductId;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What the merchant decides about a sale. An allocation has the defaults of the terms that only
@@ -51,16 +51,34 @@ public record SalePlan(
 
     /// Returns whether one of the terms that only releases have differs from its default.
     public boolean hasReleaseTerms() {
-        return perCustomer != 1 || waitingLine || arrivalsPerSecond != null || !tiers.isEmpty() || !safeguards.equals(Safeguards.NONE);
+        return perCustomer != 1
+                || waitingLine
+                || arrivalsPerSecond != null
+                || !tiers.isEmpty()
+                || !safeguards.equals(Safeguards.NONE);
     }
 
     /// Returns whether an allotment for the other plan also fits this one, once it has grown.
     boolean canGrowFrom(SalePlan other) {
-        return productId.equals(other.productId) && quantity >= other.quantity && Objects.equals(price, other.price);
+        return productId.equals(other.productId)
+                && quantity >= other.quantity
+                && Objects.equals(price, other.price);
     }
 
     SalePlan between(Instant start, Instant end) {
-        return new SalePlan(name, productId, quantity, price, start, end, perCustomer, waitingLine, arrivalsPerSecond, tiers, paymentWindow, safeguards);
+        return new SalePlan(
+                name,
+                productId,
+                quantity,
+                price,
+                start,
+                end,
+                perCustomer,
+                waitingLine,
+                arrivalsPerSecond,
+                tiers,
+                paymentWindow,
+                safeguards);
     }
 
     /// Takes over those values of the other plan that can change while a release is open.

@@ -2,11 +2,12 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import com.winemall.contracts.OrderId;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// What is stored about one sale outside its own row. The rules read only what they need.
 public interface SaleRecords {
 

@@ -35,10 +35,10 @@ public record Share(
     }
 
     public Share ofFormerCustomer() {
-return new Share(customerId, position, quantity, wished, declined, removed, true);
-}
+        return new Share(customerId, position, quantity, wished, declined, removed, true);
+    }
 
-Share wishing(int units) {
+    Share wishing(int units) {
         return new Share(customerId, position, quantity, units, declined, removed, hasLeft);
     }
 

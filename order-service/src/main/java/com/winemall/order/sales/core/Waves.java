@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Who can enter a release when, and have how many units. A customer in two tiers has the
-/// earlier opening and the higher limit, not the sum.
+/// Who can enter a release when, and have how many units. A customer in two tiers has the earlier
+/// opening and the higher limit, not the sum.
 ///
 /// @param release its tiers are in the order of their openings; the last is for all customers
 public record Waves(Sale release) {

@@ -4,8 +4,8 @@ import com.winemall.contracts.order.QueueEvent;
 import com.winemall.order.sales.core.LogEntry.Action;
 
 /// The wishes of an allocation get one unit each in turn, in the order of the merchant's list, so
-/// wishing early is no advantage. Units that come back from unpaid orders are dealt in the same way,
-/// so a wish may get several orders.
+/// wishing early is no advantage. Units that come back from unpaid orders are dealt in the same
+/// way, so a wish may get several orders.
 record WishesInListOrder(LockedSale sale, ListRules list) implements WishPolicy {
 
     @Override
@@ -20,8 +20,11 @@ record WishesInListOrder(LockedSale sale, ListRules list) implements WishPolicy 
         var holdings = list.holdings();
         for (var share : holdings.shares()) {
             var customer = share.customerId();
-            if (share.wished() > 0 && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
-                list.tell(ticket -> new QueueEvent.WishNotGranted(sale.id, customer, ticket, sale.plan.name(), sale.now));
+            if (share.wished() > 0
+                    && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
+                list.tell(ticket ->
+                        new QueueEvent.WishNotGranted(
+                                sale.id, customer, ticket, sale.plan.name(), sale.now));
             }
         }
     }

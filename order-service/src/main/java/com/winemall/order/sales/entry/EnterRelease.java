@@ -1,7 +1,7 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.order.sales.core.Sale;
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import java.time.Instant;

@@ -1,8 +1,5 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.order.orders.Buyers;
-import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.Sales;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
@@ -11,6 +8,8 @@ import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.Arrival;
 import com.winemall.firstcome.Attempt;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.starter.FreshIds;
 import java.time.Clock;
 import java.util.List;
@@ -123,9 +122,9 @@ public class EnterReleaseHandler {
     }
 
     /// A second account of one person does not count in releases that opened before its period.
-private static boolean isEligible(EnterRelease entry) {
-return entry.period().includes(entry.release().opensAt());
-}
+    private static boolean isEligible(EnterRelease entry) {
+        return entry.period().includes(entry.release().opensAt());
+    }
 
     private Arrival arrival(EnterRelease entry) {
         return new Arrival(
@@ -155,7 +154,8 @@ return entry.period().includes(entry.release().opensAt());
         if (entry.key() == null) {
             return new AdmissionResult.Closed();
         }
-        return switch (admissions.status(entry.release().id().value(), entry.customerId().value())) {
+        return switch (admissions.status(
+                entry.release().id().value(), entry.customerId().value())) {
             case AdmissionResult.Admitted(var admission, var again)
                     when entry.key().equals(admission.request()) ->
                     admission.quantity() == entry.quantity()

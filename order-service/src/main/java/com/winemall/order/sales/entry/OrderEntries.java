@@ -1,12 +1,12 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.order.sales.Wishes;
 import com.winemall.firstcome.Admissions;
+import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.order.sales.Wishes;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -35,7 +35,11 @@ class OrderEntries implements OrderBatchListener {
         var undone = batch.undone();
         release(undone, order -> order.status() == OrderStatus.TIMEOUT, "timedOut");
         release(undone, order -> order.status() != OrderStatus.TIMEOUT, "cancelled");
-        var notGranted = undone.stream().filter(order -> order.origin() == OrderOrigin.WISH && order.wasRefused()).map(Order::id).toList();
+        var notGranted =
+                undone.stream()
+                        .filter(order -> order.origin() == OrderOrigin.WISH && order.wasRefused())
+                        .map(Order::id)
+                        .toList();
         if (!notGranted.isEmpty()) {
             wishes.reopen(notGranted);
         }

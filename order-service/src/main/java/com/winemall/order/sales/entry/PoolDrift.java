@@ -1,8 +1,8 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.order.sales.Sales;
 import com.winemall.firstcome.PoolAudit;
 import com.winemall.firstcome.PoolAudits;
+import com.winemall.order.sales.Sales;
 import com.winemall.starter.audit.Check;
 import com.winemall.starter.audit.Comparison;
 import org.springframework.dao.DataAccessException;

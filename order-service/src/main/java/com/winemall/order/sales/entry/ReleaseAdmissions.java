@@ -1,34 +1,29 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.order.orders.Buyers;
-import org.springframework.beans.factory.ObjectProvider;
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.Sales;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.firstcome.Admission;
 import com.winemall.firstcome.PoolOwner;
 import com.winemall.firstcome.QueuePosition;
-import com.winemall.order.orders.core.LineItem;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.live.CustomerUpdate;
 import com.winemall.order.live.Frame;
 import com.winemall.order.live.LiveBroadcast;
+import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.commit.AfterCommit;
-import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
 import java.time.Instant;
@@ -40,10 +35,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/// Places an order for each admission to a release, in the transaction that stores the
-/// admission.
+/// Places an order for each admission to a release, in the transaction that stores the admission.
 @Component
 class ReleaseAdmissions implements PoolOwner {
 
@@ -52,7 +47,7 @@ class ReleaseAdmissions implements PoolOwner {
     private final SaleCache cache;
     private final Sales sales;
     private final ObjectProvider<SaleChanges> changes;
-private final Buyers buyers;
+    private final Buyers buyers;
     private final OrderBatches orders;
     private final EntryResults results;
     private final LiveBroadcast broadcast;
@@ -64,7 +59,8 @@ private final Buyers buyers;
     ReleaseAdmissions(
             SaleCache cache,
             Sales sales,
-            ObjectProvider<SaleChanges> changes, Buyers buyers,
+            ObjectProvider<SaleChanges> changes,
+            Buyers buyers,
             OrderBatches orders,
             EntryResults results,
             LiveBroadcast broadcast,
@@ -74,8 +70,8 @@ private final Buyers buyers;
         this.cache = cache;
         this.sales = sales;
         // It is looked up late, because it needs the pools, which need this owner.
-this.changes = changes;
-this.buyers = buyers;
+        this.changes = changes;
+        this.buyers = buyers;
         this.orders = orders;
         this.results = results;
         this.broadcast = broadcast;
@@ -88,9 +84,7 @@ this.buyers = buyers;
     /// Refuses customers who have deleted their accounts, for example while they were in a lottery.
     @Override
     public Map<Admission, String> admitted(List<Admission> all) {
-        var former =
-                buyers.whoLeft(
-                        all.stream().map(it -> new CustomerId(it.person())).toList());
+        var former = buyers.whoLeft(all.stream().map(it -> new CustomerId(it.person())).toList());
         Map<Admission, String> refused =
                 all.stream()
                         .filter(it -> former.contains(new CustomerId(it.person())))
@@ -108,8 +102,17 @@ this.buyers = buyers;
 
     private Order order(Admission admission, Instant now) {
         var release = releaseOf(admission.poolId());
-        var terms = admission.fromQueue() ? release.terms(OrderOrigin.QUEUE, WhenOutOfStock.RESERVE) : release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL);
-return Order.ofSale(new OrderId(admission.reference()), new CustomerId(admission.person()), LineItem.ordered(release.plan().productId(), admission.quantity(), null), terms, times, now);
+        var terms =
+                admission.fromQueue()
+                        ? release.terms(OrderOrigin.QUEUE, WhenOutOfStock.RESERVE)
+                        : release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL);
+        return Order.ofSale(
+                new OrderId(admission.reference()),
+                new CustomerId(admission.person()),
+                LineItem.ordered(release.plan().productId(), admission.quantity(), null),
+                terms,
+                times,
+                now);
     }
 
     private static EntryDecided admission(Admission admission, Instant now) {
@@ -142,9 +145,16 @@ return Order.ofSale(new OrderId(admission.reference()), new CustomerId(admission
     @Override
     public void unserved(List<Admission> admissions) {
         var now = clock.instant();
-        // The customers of a cancelled release get a mail about that instead. The cache may not know of it yet.
-var cancelled = admissions.stream().map(Admission::poolId).distinct().filter(it -> sales.find(new EventId(it)).orElseThrow().cancellation() != null).collect(Collectors.toSet());
-outbox.add(
+        // The customers of a cancelled release get a mail about that instead. The cache may not
+        // know of it yet.
+        var cancelled =
+                admissions.stream()
+                        .map(Admission::poolId)
+                        .distinct()
+                        .filter(it ->
+                                sales.find(new EventId(it)).orElseThrow().cancellation() != null)
+                        .collect(Collectors.toSet());
+        outbox.add(
                 admissions.stream()
                         .filter(it -> !cancelled.contains(it.poolId()))
                         .map(it ->
@@ -158,8 +168,6 @@ outbox.add(
                         .toList());
         left(admissions);
     }
-
-    
 
     private Sale releaseOf(UUID poolId) {
         return cache.find(new EventId(poolId)).orElseThrow();

@@ -1,12 +1,12 @@
 package com.winemall.order.sales.kafka;
 
-import com.winemall.order.sales.SaleChanges;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.order.orders.ExtensionReplyHandler;
+import com.winemall.order.sales.SaleChanges;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
@@ -22,9 +22,7 @@ class ProductReplyListener implements PollListener<OrderReply> {
     private final SaleChanges sales;
     private final ExtensionReplyHandler extensions;
 
-    ProductReplyListener(
-            SaleChanges sales,
-            ExtensionReplyHandler extensions) {
+    ProductReplyListener(SaleChanges sales, ExtensionReplyHandler extensions) {
         this.sales = sales;
         this.extensions = extensions;
     }
@@ -34,8 +32,8 @@ class ProductReplyListener implements PollListener<OrderReply> {
         return Topics.ORDER_REPLIES;
     }
 
-    /// The name is from the time when all replies were about allotments. Another name would read the
-/// topic again.
+    /// The name is from the time when all replies were about allotments. Another name would read
+    /// the topic again.
     @Override
     public String name() {
         return "allotments";

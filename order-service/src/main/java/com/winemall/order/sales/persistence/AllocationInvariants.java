@@ -65,7 +65,8 @@ class AllocationInvariants {
     @Bean
     Invariant theLogOfAnAllocationIsComplete() {
         return new Invariant(
-                "the log of an allocation has every order of it", """
+                "the log of an allocation has every order of it",
+                """
                 select sale_order.id || ' of ' || event_id || ' is not in the log'
                 from sale_order join sale on sale.id = event_id
                 where kind = 'ALLOCATION'
@@ -73,5 +74,5 @@ class AllocationInvariants {
                                   where order_id = sale_order.id and allocation_id = event_id
                                     and customer_id = sale_order.customer_id)
                 """);
-}
+    }
 }

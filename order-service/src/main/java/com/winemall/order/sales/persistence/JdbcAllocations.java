@@ -1,31 +1,28 @@
 package com.winemall.order.sales.persistence;
 
-import com.winemall.order.sales.Allocations;
-import com.winemall.order.orders.Buyers;
-import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.core.Draw;
-import com.winemall.contracts.EventId;
-import com.winemall.order.sales.core.Holdings;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.List;
-import com.winemall.order.sales.core.LogEntry;
-import java.util.Map;
-import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.OrderStatus;
-import org.springframework.stereotype.Repository;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import com.winemall.order.sales.core.SaleEffects;
-import com.winemall.order.sales.core.Share;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import com.winemall.starter.jdbc.SqlTable;
-import java.util.UUID;
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.Rows.seconds;
-import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.sales.Allocations;
+import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.SaleEffects;
+import com.winemall.order.sales.core.Share;
+import com.winemall.starter.jdbc.SqlTable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
 
 /// The tables `allocation_share` and `allocation_log`.
 @Repository
@@ -56,19 +53,34 @@ class JdbcAllocations implements Allocations {
         var shares = jdbc.sql(SHARES).param("id", id.value()).query(JdbcAllocations::share).list();
         var former = buyers.whoLeft(shares.stream().map(Share::customerId).toList());
         return new Holdings(
-                shares.stream().map(it -> former.contains(it.customerId()) ? it.ofFormerCustomer() : it).toList(),
-                jdbc.sql(DRAWS + "order by log.number").param("id", id.value()).query(JdbcAllocations::draw).list());
+                shares.stream()
+                        .map(it -> former.contains(it.customerId()) ? it.ofFormerCustomer() : it)
+                        .toList(),
+                jdbc.sql(DRAWS + "order by log.number")
+                        .param("id", id.value())
+                        .query(JdbcAllocations::draw)
+                        .list());
     }
 
     Holdings holdingsOf(EventId id, CustomerId customer) {
         var parameters = Map.of("id", id.value(), "customer", customer.value());
         return new Holdings(
-                jdbc.sql(SHARES + "and customer_id = :customer").params(parameters).query(JdbcAllocations::share).list(),
-                jdbc.sql(DRAWS + "and log.customer_id = :customer order by log.number").params(parameters).query(JdbcAllocations::draw).list());
+                jdbc.sql(SHARES + "and customer_id = :customer")
+                        .params(parameters)
+                        .query(JdbcAllocations::share)
+                        .list(),
+                jdbc.sql(DRAWS + "and log.customer_id = :customer order by log.number")
+                        .params(parameters)
+                        .query(JdbcAllocations::draw)
+                        .list());
     }
 
     void lockShare(EventId id, CustomerId customer) {
-        jdbc.sql(SHARES + "and customer_id = :customer for no key update").param("id", id.value()).param("customer", customer.value()).query((_, _) -> true).list();
+        jdbc.sql(SHARES + "and customer_id = :customer for no key update")
+                .param("id", id.value())
+                .param("customer", customer.value())
+                .query((_, _) -> true)
+                .list();
     }
 
     void store(EventId id, SaleEffects effects) {
@@ -76,11 +88,14 @@ class JdbcAllocations implements Allocations {
             sharesOf(id).store(jdbc, effects.shares().values());
         }
         if (!effects.unlisted().isEmpty()) {
-            jdbc.sql("""
+            jdbc.sql(
+                            """
                             delete from allocation_share
                             where allocation_id = :id and customer_id = any(:customers::uuid[])
                             """)
-                    .param("id", id.value()).param("customers", texts(effects.unlisted(), CustomerId::value)).update();
+                    .param("id", id.value())
+                    .param("customers", texts(effects.unlisted(), CustomerId::value))
+                    .update();
         }
         if (!effects.log().isEmpty()) {
             var log = logOf(id);
@@ -89,34 +104,63 @@ class JdbcAllocations implements Allocations {
     }
 
     private static SqlTable<Share> sharesOf(EventId id) {
-        return new SqlTable<>("allocation_share", "allocation_id, customer_id", List.of(
-                column("allocation_id", "uuid", _ -> id), column("customer_id", "uuid", Share::customerId), column("position", "integer", Share::position), column("quantity", "integer", Share::quantity), column("wished", "integer", Share::wished), column("declined", "boolean", Share::declined), column("removed", "boolean", Share::removed)));
+        return new SqlTable<>(
+                "allocation_share",
+                "allocation_id, customer_id",
+                List.of(
+                        column("allocation_id", "uuid", _ -> id),
+                        column("customer_id", "uuid", Share::customerId),
+                        column("position", "integer", Share::position),
+                        column("quantity", "integer", Share::quantity),
+                        column("wished", "integer", Share::wished),
+                        column("declined", "boolean", Share::declined),
+                        column("removed", "boolean", Share::removed)));
     }
 
     /// A sequence gives the entries their order.
     private static SqlTable<LogEntry> logOf(EventId id) {
-        return new SqlTable<>("allocation_log", "allocation_id, number", List.of(
-                column("allocation_id", "uuid", _ -> id), column("at", "timestamptz", LogEntry::at), column("action", "text", LogEntry::action), column("customer_id", "uuid", LogEntry::customerId), column("quantity", "integer", LogEntry::quantity), column("order_id", "uuid", LogEntry::orderId), column("request_key", "text", LogEntry::requestKey), column("staff", "text", LogEntry::staff)));
+        return new SqlTable<>(
+                "allocation_log",
+                "allocation_id, number",
+                List.of(
+                        column("allocation_id", "uuid", _ -> id),
+                        column("at", "timestamptz", LogEntry::at),
+                        column("action", "text", LogEntry::action),
+                        column("customer_id", "uuid", LogEntry::customerId),
+                        column("quantity", "integer", LogEntry::quantity),
+                        column("order_id", "uuid", LogEntry::orderId),
+                        column("request_key", "text", LogEntry::requestKey),
+                        column("staff", "text", LogEntry::staff)));
     }
 
     @Override
     public List<EventId> offeredTo(CustomerId customer) {
-        return jdbc.sql("""
+        return jdbc.sql(
+                        """
                         select id from sale join allocation_share on allocation_id = sale.id
                         where customer_id = :customer and offered_at is not null
                         order by id desc
                         """)
-                .param("customer", customer.value()).query((row, _) -> new EventId(row.getObject("id", UUID.class))).list();
+                .param("customer", customer.value())
+                .query((row, _) -> new EventId(row.getObject("id", UUID.class)))
+                .list();
     }
 
     @Override
     public int unitsInOrders(EventId id) {
-        return jdbc.sql("select coalesce(sum(quantity), 0)::integer from (" + DRAWS + "and has_units) as drawn").param("id", id.value()).query(Integer.class).single();
+        return jdbc.sql(
+                        "select coalesce(sum(quantity), 0)::integer from ("
+                                + DRAWS
+                                + "and has_units) as drawn")
+                .param("id", id.value())
+                .query(Integer.class)
+                .single();
     }
 
     @Override
     public List<LoggedAction> log(EventId id, long offset, int size) {
-        return jdbc.sql("""
+        return jdbc.sql(
+                        """
                         select row_number() over (order by log.number) as number, log.at, log.action,
                                log.customer_id, log.quantity, log.order_id,
                                sale_order.status as order_status, log.staff
@@ -126,20 +170,41 @@ class JdbcAllocations implements Allocations {
                         order by log.number desc
                         offset :offset limit :size
                         """)
-                .param("id", id.value()).param("offset", offset).param("size", size).query(new SimplePropertyRowMapper<>(LoggedAction.class)).list();
+                .param("id", id.value())
+                .param("offset", offset)
+                .param("size", size)
+                .query(new SimplePropertyRowMapper<>(LoggedAction.class))
+                .list();
     }
 
     @Override
     public long countLog(EventId id) {
-        return jdbc.sql("select count(*) from allocation_log where allocation_id = :id").param("id", id.value()).query(Long.class).single();
+        return jdbc.sql("select count(*) from allocation_log where allocation_id = :id")
+                .param("id", id.value())
+                .query(Long.class)
+                .single();
     }
 
     private static Share share(ResultSet row, int number) throws SQLException {
-        return new Share(customer(row), row.getInt("position"), row.getInt("quantity"), row.getInt("wished"), row.getBoolean("declined"), row.getBoolean("removed"), false);
+        return new Share(
+                customer(row),
+                row.getInt("position"),
+                row.getInt("quantity"),
+                row.getInt("wished"),
+                row.getBoolean("declined"),
+                row.getBoolean("removed"),
+                false);
     }
 
     private static Draw draw(ResultSet row, int number) throws SQLException {
-        return new Draw(LogEntry.Action.valueOf(row.getString("action")), customer(row), new OrderId(row.getObject("order_id", UUID.class)), row.getInt("quantity"), row.getString("request_key"), Draw.State.of(OrderStatus.valueOf(row.getString("status")), row.getBoolean("has_units")));
+        return new Draw(
+                LogEntry.Action.valueOf(row.getString("action")),
+                customer(row),
+                new OrderId(row.getObject("order_id", UUID.class)),
+                row.getInt("quantity"),
+                row.getString("request_key"),
+                Draw.State.of(
+                        OrderStatus.valueOf(row.getString("status")), row.getBoolean("has_units")));
     }
 
     private static CustomerId customer(ResultSet row) throws SQLException {

@@ -2,26 +2,21 @@ package com.winemall.order.sales.persistence;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
-import com.winemall.order.sales.core.Holdings;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.UUID;
 import com.winemall.order.sales.core.Wish;
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.Rows.seconds;
-import static com.winemall.starter.jdbc.Rows.utc;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
-import static com.winemall.starter.jdbc.SqlTable.column;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What the tables of this module, and the view `sale_order`, have about one sale.
-record JdbcSaleRecords(EventId id, JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes) implements SaleRecords {
+record JdbcSaleRecords(EventId id, JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes)
+        implements SaleRecords {
 
     /// The orders of the sale, with those that staff have granted for its wishes.
     private static final String ORDERS =
@@ -43,7 +38,8 @@ record JdbcSaleRecords(EventId id, JdbcClient jdbc, JdbcAllocations allocations,
 
     @Override
     public boolean hasCustomers() {
-        return isTrue("""
+        return isTrue(
+                """
                 select exists (select from place where pool_id = :id)
                     or exists (select from sale_order where event_id = :id)
                 """);
@@ -52,67 +48,86 @@ record JdbcSaleRecords(EventId id, JdbcClient jdbc, JdbcAllocations allocations,
     @Override
     public List<CustomerId> participants(@Nullable UUID after, int max) {
         return sql("""
-                        select customer_id
-                        from (select person as customer_id from place
-                              where pool_id = :id and state <> 'REFUSED'
-                              union
-                              select customer_id from allocation_share
-                              join sale on sale.id = allocation_id
-                              where allocation_id = :id and offered_at is not null
-                              union
-                              select customer_id from allocation_log
-                              where allocation_id = :id and order_id is not null) as participant
-                        where :after::uuid is null or customer_id > :after::uuid
-                        order by customer_id
-                        limit :max
-                        """)
-                .param("after", after).param("max", max)
-                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class))).list();
+        select customer_id
+        from (select person as customer_id from place
+              where pool_id = :id and state <> 'REFUSED'
+              union
+              select customer_id from allocation_share
+              join sale on sale.id = allocation_id
+              where allocation_id = :id and offered_at is not null
+              union
+              select customer_id from allocation_log
+              where allocation_id = :id and order_id is not null) as participant
+        where :after::uuid is null or customer_id > :after::uuid
+        order by customer_id
+        limit :max
+        """)
+                .param("after", after)
+                .param("max", max)
+                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .list();
     }
 
     @Override
     public boolean isTransferTarget() {
-        return isTrue("select exists (select from sale where transfer_to = :id and status <> 'CLOSED')");
+        return isTrue(
+                "select exists (select from sale where transfer_to = :id and status <> 'CLOSED')");
     }
 
     @Override
     public SaleStatus statusOf(EventId other) {
-        return jdbc.sql("select status from sale where id = :id").param("id", other.value()).query((row, _) -> SaleStatus.valueOf(row.getString("status"))).single();
+        return jdbc.sql("select status from sale where id = :id")
+                .param("id", other.value())
+                .query((row, _) -> SaleStatus.valueOf(row.getString("status")))
+                .single();
     }
 
     @Override
     public boolean hasUndecidedOrders() {
-        return isTrue("select exists (select from sale_order where event_id = :id and is_undecided)");
+        return isTrue(
+                "select exists (select from sale_order where event_id = :id and is_undecided)");
     }
 
     @Override
     public Set<OrderId> cancellableOrders(int max) {
-        return sql("select id " + ORDERS + "and is_cancellable limit :max").param("max", max).query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
+        return sql("select id " + ORDERS + "and is_cancellable limit :max")
+                .param("max", max)
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .set();
     }
 
     @Override
     public OrderCounts orderCounts() {
         return sql("""
-                        select count(*) filter (where not is_ended and not has_left) as open,
-                               count(*) filter (where is_cancelled) as cancelled,
-                               coalesce(array_agg(id order by id) filter (where has_left), '{}') as sent
-                        """ + ORDERS)
-                .query((row, _) -> new OrderCounts(row.getInt("open"), row.getInt("cancelled"), Stream.of((UUID[]) row.getArray("sent").getArray()).map(OrderId::new).toList())).single();
+        select count(*) filter (where not is_ended and not has_left) as open,
+               count(*) filter (where is_cancelled) as cancelled,
+               coalesce(array_agg(id order by id) filter (where has_left), '{}') as sent
+        """
+                        + ORDERS)
+                .query((row, _) ->
+                        new OrderCounts(
+                                row.getInt("open"),
+                                row.getInt("cancelled"),
+                                Stream.of((UUID[]) row.getArray("sent").getArray())
+                                        .map(OrderId::new)
+                                        .toList()))
+                .single();
     }
 
     @Override
     public UnitsLeft unitsLeft() {
         return sql("""
-                        select (quantity - taken - (
-                                    select coalesce(sum(wish.granted), 0)
-                                    from wish join sale_order on sale_order.id = wish.order_id
-                                    where wish.event_id = :id and has_units))::integer as free,
-                               exists (select from sale_order
-                                       where event_id = :id
-                                         and (is_unpaid or is_ended and has_units)) as may_grow
-                        from pool where pool_id = :id
-                        """)
-                .query(UnitsLeft.class).single();
+        select (quantity - taken - (
+                    select coalesce(sum(wish.granted), 0)
+                    from wish join sale_order on sale_order.id = wish.order_id
+                    where wish.event_id = :id and has_units))::integer as free,
+               exists (select from sale_order
+                       where event_id = :id
+                         and (is_unpaid or is_ended and has_units)) as may_grow
+        from pool where pool_id = :id
+        """)
+                .query(UnitsLeft.class)
+                .single();
     }
 
     @Override

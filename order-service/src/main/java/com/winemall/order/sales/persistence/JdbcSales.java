@@ -1,11 +1,5 @@
 package com.winemall.order.sales.persistence;
 
-import java.util.function.Function;
-import com.winemall.order.sales.core.Leftover;
-import com.winemall.order.sales.core.SaleCancellation;
-import com.winemall.order.sales.core.SaleEffects;
-import com.winemall.order.sales.core.SaleKind;
-import com.winemall.order.sales.core.SaleRecords;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.seconds;
@@ -16,25 +10,27 @@ import static com.winemall.starter.jdbc.SqlTable.column;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.SaleTimes;
+import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.SaleCancellation;
+import com.winemall.order.sales.core.SaleEffects;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleRecords;
+import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Tier;
 import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -43,8 +39,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 @Repository
 class JdbcSales implements Sales {
-
-    
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final TypeReference<List<Tier>> TIERS = new TypeReference<>() {};
@@ -56,7 +50,7 @@ class JdbcSales implements Sales {
                     List.of(
                             column("id", "uuid", Sale::id),
                             column("kind", "text", Sale::kind),
-column("name", "text", it -> it.plan().name()),
+                            column("name", "text", it -> it.plan().name()),
                             column("product_id", "uuid", it -> it.plan().productId()),
                             column("quantity", "integer", it -> it.plan().quantity()),
                             column("price", "bigint", it -> it.plan().price()),
@@ -92,21 +86,33 @@ column("name", "text", it -> it.plan().name()),
                             column("status", "text", Sale::status),
                             column("opens_at", "timestamptz", Sale::opensAt),
                             column("leftover", "text", it -> it.leftover().to()),
-column("transfer_to", "uuid", it -> it.leftover().releaseId()),
-column("requests", "integer", Sale::requests),
-column("grows_to", "integer", Sale::growsTo),
-column("available", "integer", Sale::available),
-column("offered_at", "timestamptz", it -> it.offers().sentAt()),
-column("reminded", "boolean", it -> it.offers().reminded()),
-column("ticket", "bigint", it -> it.offers().ticket()),
-column("cancellation_message", "text", Sale::cancellationMessage),
-column("cancelled_at", "timestamptz", ofCancellation(SaleCancellation::requestedAt)),
-column("told_until", "uuid", ofCancellation(SaleCancellation::toldUntil)),
-column("told", "integer", it -> it.cancellation() == null ? 0 : it.cancellation().told()),
-column("cancellation_due_at", "timestamptz", ofCancellation(SaleCancellation::dueAt)),
-column("due_at", "timestamptz", Sale::dueAt),
-column("created_at", "timestamptz", Sale::createdAt),
-column("deleted_at", "timestamptz", Sale::deletedAt)));
+                            column("transfer_to", "uuid", it -> it.leftover().releaseId()),
+                            column("requests", "integer", Sale::requests),
+                            column("grows_to", "integer", Sale::growsTo),
+                            column("available", "integer", Sale::available),
+                            column("offered_at", "timestamptz", it -> it.offers().sentAt()),
+                            column("reminded", "boolean", it -> it.offers().reminded()),
+                            column("ticket", "bigint", it -> it.offers().ticket()),
+                            column("cancellation_message", "text", Sale::cancellationMessage),
+                            column(
+                                    "cancelled_at",
+                                    "timestamptz",
+                                    ofCancellation(SaleCancellation::requestedAt)),
+                            column(
+                                    "told_until",
+                                    "uuid",
+                                    ofCancellation(SaleCancellation::toldUntil)),
+                            column(
+                                    "told",
+                                    "integer",
+                                    it -> it.cancellation() == null ? 0 : it.cancellation().told()),
+                            column(
+                                    "cancellation_due_at",
+                                    "timestamptz",
+                                    ofCancellation(SaleCancellation::dueAt)),
+                            column("due_at", "timestamptz", Sale::dueAt),
+                            column("created_at", "timestamptz", Sale::createdAt),
+                            column("deleted_at", "timestamptz", Sale::deletedAt)));
 
     private static final String SELECT = "select " + TABLE.names() + " from sale ";
 
@@ -120,7 +126,8 @@ column("deleted_at", "timestamptz", Sale::deletedAt)));
         this.wishes = wishes;
     }
 
-    private static Function<Sale, @Nullable Object> ofCancellation(Function<SaleCancellation, @Nullable Object> field) {
+    private static Function<Sale, @Nullable Object> ofCancellation(
+            Function<SaleCancellation, @Nullable Object> field) {
         return sale -> sale.cancellation() == null ? null : field.apply(sale.cancellation());
     }
 
@@ -137,30 +144,45 @@ column("deleted_at", "timestamptz", Sale::deletedAt)));
 
     @Override
     public List<Sale> lock(Set<EventId> ids) {
-        return jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update").param("ids", texts(ids, EventId::value)).query(JdbcSales::sale).list();
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update")
+                .param("ids", texts(ids, EventId::value))
+                .query(JdbcSales::sale)
+                .list();
     }
 
     @Override
     public List<Sale> lockDue(Instant now, int max) {
-        return jdbc.sql(SELECT + """
+        return jdbc.sql(
+                        SELECT
+                                + """
                                 where least(due_at, cancellation_due_at) <= :now
                                 order by least(due_at, cancellation_due_at)
                                 limit :max
                                 for no key update skip locked
                                 """)
-                .param("now", utc(now)).param("max", max).query(JdbcSales::sale).list();
+                .param("now", utc(now))
+                .param("max", max)
+                .query(JdbcSales::sale)
+                .list();
     }
 
     @Override
     public Optional<Sale> lockShare(EventId id, CustomerId customer) {
-        var sale = jdbc.sql(SELECT + "where id = :id for share").param("id", id.value()).query(JdbcSales::sale).optional();
+        var sale =
+                jdbc.sql(SELECT + "where id = :id for share")
+                        .param("id", id.value())
+                        .query(JdbcSales::sale)
+                        .optional();
         allocations.lockShare(id, customer);
         return sale;
     }
 
     @Override
     public Optional<Sale> find(EventId id) {
-        return jdbc.sql(SELECT + "where id = :id").param("id", id.value()).query(JdbcSales::sale).optional();
+        return jdbc.sql(SELECT + "where id = :id")
+                .param("id", id.value())
+                .query(JdbcSales::sale)
+                .optional();
     }
 
     @Override
@@ -170,23 +192,35 @@ column("deleted_at", "timestamptz", Sale::deletedAt)));
 
     @Override
     public List<Sale> withOpenPools() {
-        return jdbc.sql(SELECT + "where kind = 'RELEASE' and status in ('OPEN', 'CLOSING')").query(JdbcSales::sale).list();
+        return jdbc.sql(SELECT + "where kind = 'RELEASE' and status in ('OPEN', 'CLOSING')")
+                .query(JdbcSales::sale)
+                .list();
     }
 
     @Override
     public List<Sale> page(SaleKind kind, @Nullable UUID after, long offset, int size) {
-        return jdbc.sql(SELECT + """
+        return jdbc.sql(
+                        SELECT
+                                + """
                                 where kind = :kind and deleted_at is null
                                   and (:after::uuid is null or id < :after::uuid)
                                 order by id desc
                                 offset :offset limit :size
                                 """)
-                .param("kind", kind.name()).param("after", after).param("offset", offset).param("size", size).query(JdbcSales::sale).list();
+                .param("kind", kind.name())
+                .param("after", after)
+                .param("offset", offset)
+                .param("size", size)
+                .query(JdbcSales::sale)
+                .list();
     }
 
     @Override
     public long count(SaleKind kind) {
-        return jdbc.sql("select count(*) from sale where kind = :kind and deleted_at is null").param("kind", kind.name()).query(Long.class).single();
+        return jdbc.sql("select count(*) from sale where kind = :kind and deleted_at is null")
+                .param("kind", kind.name())
+                .query(Long.class)
+                .single();
     }
 
     private static @Nullable String json(List<Tier> tiers) {
@@ -208,19 +242,29 @@ column("deleted_at", "timestamptz", Sale::deletedAt)));
 
     private static @Nullable SaleCancellation cancellation(ResultSet row) throws SQLException {
         var message = row.getString("cancellation_message");
-        return message == null ? null : new SaleCancellation(message, instant(row, "cancelled_at"), row.getObject("told_until", UUID.class), row.getInt("told"), instantOrNull(row, "cancellation_due_at"));
+        return message == null
+                ? null
+                : new SaleCancellation(
+                        message,
+                        instant(row, "cancelled_at"),
+                        row.getObject("told_until", UUID.class),
+                        row.getInt("told"),
+                        instantOrNull(row, "cancellation_due_at"));
     }
 
     private static Leftover leftover(ResultSet row) throws SQLException {
         var transferTo = row.getObject("transfer_to", UUID.class);
-        return new Leftover(Leftover.Destination.valueOf(row.getString("leftover")), transferTo == null ? null : new EventId(transferTo));
+        return new Leftover(
+                Leftover.Destination.valueOf(row.getString("leftover")),
+                transferTo == null ? null : new EventId(transferTo));
     }
 
     private static Sale sale(ResultSet row, int number) throws SQLException {
         var window = row.getObject("payment_window_seconds", Long.class);
         return new Sale(
                 new EventId(row.getObject("id", UUID.class)),
-                SaleKind.valueOf(row.getString("kind")), new SalePlan(
+                SaleKind.valueOf(row.getString("kind")),
+                new SalePlan(
                         row.getString("name"),
                         new ProductId(row.getObject("product_id", UUID.class)),
                         row.getInt("quantity"),
@@ -232,10 +276,20 @@ column("deleted_at", "timestamptz", Sale::deletedAt)));
                         row.getObject("arrivals_per_second", Integer.class),
                         tiers(row.getString("tiers")),
                         window == null ? null : Duration.ofSeconds(window),
-                        safeguards(row)), leftover(row), SaleStatus.valueOf(row.getString("status")),
+                        safeguards(row)),
+                leftover(row),
+                SaleStatus.valueOf(row.getString("status")),
                 instant(row, "opens_at"),
-                row.getInt("requests"), row.getObject("grows_to", Integer.class), row.getObject("available", Integer.class), new Sale.Offers(instantOrNull(row, "offered_at"), row.getBoolean("reminded"), row.getLong("ticket")), cancellation(row),
+                row.getInt("requests"),
+                row.getObject("grows_to", Integer.class),
+                row.getObject("available", Integer.class),
+                new Sale.Offers(
+                        instantOrNull(row, "offered_at"),
+                        row.getBoolean("reminded"),
+                        row.getLong("ticket")),
+                cancellation(row),
                 instantOrNull(row, "due_at"),
-                instant(row, "created_at"), instantOrNull(row, "deleted_at"));
+                instant(row, "created_at"),
+                instantOrNull(row, "deleted_at"));
     }
 }

@@ -1,27 +1,25 @@
 package com.winemall.order.sales.persistence;
 
-import com.winemall.order.orders.Buyers;
-import java.util.Collection;
-import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import com.winemall.contracts.OrderId;
-import org.springframework.stereotype.Repository;
-import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import com.winemall.starter.jdbc.SqlTable;
-import java.util.UUID;
-import com.winemall.order.sales.core.Wish;
-import com.winemall.order.sales.Wishes;
-import static com.winemall.starter.jdbc.Rows.instant;
-import static com.winemall.starter.jdbc.Rows.instantOrNull;
-import static com.winemall.starter.jdbc.Rows.seconds;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.sales.Wishes;
+import com.winemall.order.sales.core.Wish;
+import com.winemall.starter.jdbc.SqlTable;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
 
 /// The table `wish`.
 @Repository
@@ -33,7 +31,15 @@ class JdbcWishes implements Wishes {
             where event_id = :release
             """;
     private static final RowMapper<Wish> ROW = new SimplePropertyRowMapper<>(Wish.class);
-    private static final SqlTable<Wish> DECIDED = new SqlTable<>("wish", "id", List.of(column("id", "uuid", Wish::id), column("granted", "integer", Wish::granted), column("order_id", "uuid", Wish::orderId), column("considered", "boolean", _ -> true)));
+    private static final SqlTable<Wish> DECIDED =
+            new SqlTable<>(
+                    "wish",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Wish::id),
+                            column("granted", "integer", Wish::granted),
+                            column("order_id", "uuid", Wish::orderId),
+                            column("considered", "boolean", _ -> true)));
 
     private final JdbcClient jdbc;
     private final Buyers buyers;
@@ -45,49 +51,73 @@ class JdbcWishes implements Wishes {
 
     @Override
     public boolean canWish(EventId release, CustomerId customer) {
-        return jdbc.sql("""
+        return jdbc.sql(
+                        """
                         select exists (
                             select from sale_order
                             where event_id = :release and customer_id = :customer and not is_ended)
                         """)
-                .param("release", release.value()).param("customer", customer.value()).query(Boolean.class).single();
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .query(Boolean.class)
+                .single();
     }
 
     @Override
     public boolean put(Wish wish) {
-        int changed = jdbc.sql("""
+        int changed =
+                jdbc.sql(
+                                """
                                 insert into wish (id, event_id, customer_id, quantity, wished_at)
                                 values (:id, :release, :customer, :quantity, :at)
                                 on conflict on constraint wish_once_per_customer
                                 do update set quantity = excluded.quantity where wish.order_id is null
                                 """)
-                .param("id", wish.id()).param("release", wish.eventId().value()).param("customer", wish.customerId().value()).param("quantity", wish.quantity()).param("at", utc(wish.wishedAt())).update();
+                        .param("id", wish.id())
+                        .param("release", wish.eventId().value())
+                        .param("customer", wish.customerId().value())
+                        .param("quantity", wish.quantity())
+                        .param("at", utc(wish.wishedAt()))
+                        .update();
         return changed > 0;
     }
 
     @Override
     public void remove(EventId release, CustomerId customer) {
-        jdbc.sql("""
+        jdbc.sql(
+                        """
                         delete from wish
                         where event_id = :release and customer_id = :customer and order_id is null
                         """)
-                .param("release", release.value()).param("customer", customer.value()).update();
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .update();
     }
 
     @Override
     public Optional<Wish> find(EventId release, CustomerId customer) {
-        return jdbc.sql(OF_RELEASE + "and customer_id = :customer").param("release", release.value()).param("customer", customer.value()).query(ROW).optional();
+        return jdbc.sql(OF_RELEASE + "and customer_id = :customer")
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .query(ROW)
+                .optional();
     }
 
     @Override
     public List<Wish> page(EventId release, @Nullable UUID after, long offset, int size) {
-        return ofPresentCustomers(release, """
+        return ofPresentCustomers(
+                        release,
+                        """
                         and (:after::uuid is null or (order_id is not null, id) >
                              (select order_id is not null, id from wish where id = :after::uuid))
                         order by order_id is not null, id
                         offset :offset limit :size
                         """)
-                .param("after", after).param("offset", offset).param("size", size).query(ROW).list();
+                .param("after", after)
+                .param("offset", offset)
+                .param("size", size)
+                .query(ROW)
+                .list();
     }
 
     @Override
@@ -97,11 +127,16 @@ class JdbcWishes implements Wishes {
 
     @Override
     public Optional<Wish> lock(EventId release, UUID id) {
-        return ofPresentCustomers(release, "and id = :id for update").param("id", id).query(ROW).optional();
+        return ofPresentCustomers(release, "and id = :id for update")
+                .param("id", id)
+                .query(ROW)
+                .optional();
     }
 
     List<Wish> lockNext(EventId release, int max) {
-        return ofPresentCustomers(release, """
+        return ofPresentCustomers(
+                        release,
+                        """
                         and order_id is null and not considered
                         and exists (select from sale_order
                                     where sale_order.event_id = wish.event_id
@@ -110,13 +145,21 @@ class JdbcWishes implements Wishes {
                         limit :max
                         for update
                         """)
-                .param("max", max).query(ROW).list();
+                .param("max", max)
+                .query(ROW)
+                .list();
     }
 
     /// Selects the wishes of a release without those of customers who have deleted their accounts.
     private JdbcClient.StatementSpec ofPresentCustomers(EventId release, String conditions) {
-        var customers = jdbc.sql("select customer_id from wish where event_id = :release").param("release", release.value()).query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class))).list();
-        return jdbc.sql(OF_RELEASE + "and customer_id <> all(:former::uuid[])\n" + conditions).param("release", release.value()).param("former", texts(buyers.whoLeft(customers), CustomerId::value));
+        var customers =
+                jdbc.sql("select customer_id from wish where event_id = :release")
+                        .param("release", release.value())
+                        .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                        .list();
+        return jdbc.sql(OF_RELEASE + "and customer_id <> all(:former::uuid[])\n" + conditions)
+                .param("release", release.value())
+                .param("former", texts(buyers.whoLeft(customers), CustomerId::value));
     }
 
     @Override
@@ -128,10 +171,12 @@ class JdbcWishes implements Wishes {
 
     @Override
     public void reopen(Collection<OrderId> orders) {
-        jdbc.sql("""
+        jdbc.sql(
+                        """
                         update wish set granted = null, order_id = null
                         where order_id = any(:orders::uuid[])
                         """)
-                .param("orders", texts(orders, OrderId::value)).update();
+                .param("orders", texts(orders, OrderId::value))
+                .update();
     }
 }

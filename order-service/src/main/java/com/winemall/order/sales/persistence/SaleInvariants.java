@@ -4,8 +4,8 @@ import com.winemall.starter.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Compares sales with their entries and orders. All change in one transaction, so only
-/// the timer needs a grace period.
+/// Compares sales with their entries and orders. All change in one transaction, so only the timer
+/// needs a grace period.
 @Configuration(proxyBeanMethods = false)
 class SaleInvariants {
 
@@ -57,7 +57,9 @@ class SaleInvariants {
 
     @Bean
     Invariant noSaleIsForgotten() {
-        return new Invariant("every sale that is due is handled (grace 10 s)", """
+        return new Invariant(
+                "every sale that is due is handled (grace 10 s)",
+                """
                 select id || ' is ' || status || ', due at ' || coalesce(due_at::text, 'no time')
                 from sale
                 where due_at < now() - interval '10 seconds'

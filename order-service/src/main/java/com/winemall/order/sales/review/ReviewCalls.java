@@ -1,10 +1,10 @@
 package com.winemall.order.sales.review;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentProvider.CardFound;
 import com.winemall.order.orders.core.PaymentSteps;
-import com.winemall.order.orders.OrderBatches;
 import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
 import java.time.Duration;

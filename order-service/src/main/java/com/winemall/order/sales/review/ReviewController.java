@@ -3,15 +3,15 @@ package com.winemall.order.sales.review;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.shop.Members;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
@@ -63,7 +63,8 @@ class ReviewController {
     @Operation(summary = "List the groups of related orders of a release")
     @GetMapping("/api/events/{id}/reviews")
     List<ReviewGroup> groups(@PathVariable UUID id, HttpServletRequest request) {
-        var release = releases.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+        var release =
+                releases.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
         var rows = reviews.of(release.id());
         var found =
                 orders

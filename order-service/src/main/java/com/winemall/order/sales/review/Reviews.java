@@ -1,18 +1,18 @@
 package com.winemall.order.sales.review;
 
-import com.winemall.order.orders.PayerListener;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.SaleCache;
-import com.winemall.order.orders.OrderBatchListener;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

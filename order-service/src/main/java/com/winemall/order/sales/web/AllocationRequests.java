@@ -1,23 +1,24 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.starter.web.AgeCheck;
-import com.winemall.starter.web.Caller;
-import java.time.Clock;
-import org.springframework.stereotype.Component;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Draw;
-import java.util.function.Function;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LogEntry;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import com.winemall.starter.web.ProblemException;
 import com.winemall.order.sales.core.Refusal;
-import org.springframework.http.ResponseEntity;
 import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
+import com.winemall.starter.web.AgeCheck;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
 import java.net.URI;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
 /// A customer's requests to an allocation. Each locks only the customer's own share.
 @Component
 class AllocationRequests implements CustomerRequests {
@@ -28,7 +29,8 @@ class AllocationRequests implements CustomerRequests {
     private final AgeCheck age;
     private final Clock clock;
 
-    AllocationRequests(SaleChanges changes, Sales sales, SaleViews views, AgeCheck age, Clock clock) {
+    AllocationRequests(
+            SaleChanges changes, Sales sales, SaleViews views, AgeCheck age, Clock clock) {
         this.changes = changes;
         this.sales = sales;
         this.views = views;
@@ -37,15 +39,29 @@ class AllocationRequests implements CustomerRequests {
     }
 
     @Override
-    public ResponseEntity<EntryView> enter(Sale allocation, Caller caller, int quantity, @Nullable String key, @Nullable String ticket) {
-        var draw = views.placed(allocation, change(allocation, caller, share -> share.take(quantity, key)));
-        return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId())).body(EntryView.of(draw));
+    public ResponseEntity<EntryView> enter(
+            Sale allocation,
+            Caller caller,
+            int quantity,
+            @Nullable String key,
+            @Nullable String ticket) {
+        var draw =
+                views.placed(
+                        allocation, change(allocation, caller, share -> share.take(quantity, key)));
+        return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
+                .body(EntryView.of(draw));
     }
 
     /// Returns the customer's last order that has not ended.
     @Override
     public EntryView entryOf(Sale allocation, Caller caller) {
-        return holdings(allocation, caller).last(caller.id(), Draw::isLive).map(EntryView::of).orElseThrow(() -> new ProblemException(SaleProblem.ENTRY_NOT_FOUND, "You have no order of this allocation"));
+        return holdings(allocation, caller)
+                .last(caller.id(), Draw::isLive)
+                .map(EntryView::of)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                SaleProblem.ENTRY_NOT_FOUND,
+                                "You have no order of this allocation"));
     }
 
     /// Declines the share.
@@ -59,7 +75,10 @@ class AllocationRequests implements CustomerRequests {
         var own = holdings(allocation, caller);
         var share = own.shareOf(caller.id());
         var granted = own.last(caller.id(), it -> it.action() == LogEntry.Action.GRANTED);
-        return new OwnWish(share == null ? 0 : share.wished(), granted.isEmpty() ? null : own.ordered(caller.id(), LogEntry.Action.GRANTED), granted.map(Draw::orderId).orElse(null));
+        return new OwnWish(
+                share == null ? 0 : share.wished(),
+                granted.isEmpty() ? null : own.ordered(caller.id(), LogEntry.Action.GRANTED),
+                granted.map(Draw::orderId).orElse(null));
     }
 
     /// A wish becomes an order without another request, so it needs what ordering needs.
@@ -75,7 +94,8 @@ class AllocationRequests implements CustomerRequests {
         decide(allocation, caller, share -> share.wish(0));
     }
 
-    private void decide(Sale allocation, Caller caller, Function<LockedShare, Optional<Refusal>> rule) {
+    private void decide(
+            Sale allocation, Caller caller, Function<LockedShare, Optional<Refusal>> rule) {
         var refusal = change(allocation, caller, rule);
         if (refusal.isPresent()) {
             throw views.problem(allocation, refusal.get());
@@ -88,7 +108,8 @@ class AllocationRequests implements CustomerRequests {
         if (own.shareOf(caller.id()) == null && own.drawsOf(caller.id()).isEmpty()) {
             throw views.problem(allocation, allocation.refusalWithoutShare(clock.instant()));
         }
-        return changes.changeShare(allocation.id(), caller.id(), rule).orElseThrow(() -> SaleProblem.notFound(allocation.id().value()));
+        return changes.changeShare(allocation.id(), caller.id(), rule)
+                .orElseThrow(() -> SaleProblem.notFound(allocation.id().value()));
     }
 
     private Holdings holdings(Sale allocation, Caller caller) {

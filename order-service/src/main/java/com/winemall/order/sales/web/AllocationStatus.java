@@ -1,6 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.order.sales.core.Sale;
+
 /// The status of an allocation, as the HTTP API names it.
 public enum AllocationStatus {
     /// Its units were requested from product-service.

@@ -1,17 +1,19 @@
 package com.winemall.order.sales.web;
 
+import com.winemall.contracts.OrderId;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.web.Caller;
 import org.jspecify.annotations.Nullable;
-import com.winemall.contracts.OrderId;
 import org.springframework.http.ResponseEntity;
-import com.winemall.order.sales.core.Sale;
+
 /// What a customer can ask of one sale. A release answers through its pool, and an allocation
 /// through its list. All methods throw a [ProblemException] if the request is refused.
 interface CustomerRequests {
 
     /// @param key a repeated request with the same key gets the same answer
     /// @param ticket from the waiting room
-    ResponseEntity<EntryView> enter(Sale sale, Caller caller, int quantity, @Nullable String key, @Nullable String ticket);
+    ResponseEntity<EntryView> enter(
+            Sale sale, Caller caller, int quantity, @Nullable String key, @Nullable String ticket);
 
     EntryView entryOf(Sale sale, Caller caller);
 

@@ -1,21 +1,13 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.contracts.EventId;
-import com.winemall.firstcome.AdmissionResult;
-import com.winemall.firstcome.AdmissionService;
-import com.winemall.firstcome.AdmissionStatus;
-import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
-import java.net.URI;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +33,11 @@ class EntryController {
     private final RequestsByKind requests;
     private final Idempotency idempotency;
 
-    EntryController(ReleaseEntries entries, KnownSales known, RequestsByKind requests, Idempotency idempotency) {
+    EntryController(
+            ReleaseEntries entries,
+            KnownSales known,
+            RequestsByKind requests,
+            Idempotency idempotency) {
         this.entries = entries;
         this.known = known;
         this.requests = requests;
@@ -66,8 +62,8 @@ class EntryController {
         var key = idempotencyKey == null ? null : idempotencyKey.value();
         int quantity = body == null ? 1 : Objects.requireNonNullElse(body.quantity(), 1);
         entries.requireMayEnter(caller);
-var sale = known.get(id);
-return requests.of(sale).enter(sale, caller, quantity, key, ticket);
+        var sale = known.get(id);
+        return requests.of(sale).enter(sale, caller, quantity, key, ticket);
     }
 
     /// Leaves the queue, the waiting room or the lottery, or declines the share of an allocation.
@@ -76,14 +72,14 @@ return requests.of(sale).enter(sale, caller, quantity, key, ticket);
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(Caller caller, @PathVariable UUID id) {
         var sale = known.get(id);
-requests.of(sale).leave(sale, caller);
-}
+        requests.of(sale).leave(sale, caller);
+    }
 
     @Operation(summary = "Get the customer's entry in a sale event")
     @GetMapping("/me")
     EntryView mine(Caller caller, @PathVariable UUID id) {
         var sale = known.get(id);
-return requests.of(sale).entryOf(sale, caller);
+        return requests.of(sale).entryOf(sale, caller);
     }
 
     /// @param quantity 1 if absent

@@ -1,14 +1,15 @@
 package com.winemall.order.sales.web;
 
-import org.springframework.stereotype.Component;
 import com.winemall.contracts.EventId;
-import com.winemall.order.sales.core.Leftover;
-import com.winemall.starter.web.ProblemException;
-import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.starter.web.ProblemException;
 import java.util.UUID;
+import org.springframework.stereotype.Component;
+
 /// Finds the sales that requests name. Each method throws a [ProblemException] if there is none.
 @Component
 public class KnownSales {
@@ -33,7 +34,9 @@ public class KnownSales {
 
     /// Reads the sale from the database, so that it agrees with its list and its orders.
     Sale stored(UUID id) {
-        return sales.find(new EventId(id)).filter(sale -> sale.deletedAt() == null).orElseThrow(() -> SaleProblem.notFound(id));
+        return sales.find(new EventId(id))
+                .filter(sale -> sale.deletedAt() == null)
+                .orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     public Sale allocation(UUID id) {
@@ -52,8 +55,13 @@ public class KnownSales {
         if ((leftover.to() == Leftover.Destination.RELEASE) != (transferTo != null)) {
             throw ProblemException.invalid(path + "releaseId", "is for RELEASE, which requires it");
         }
-        if (transferTo != null && sales.find(transferTo).filter(it -> it.isRelease() && !it.status().isOver()).filter(it -> it.plan().productId().equals(plan.productId())).isEmpty()) {
-            throw ProblemException.invalid(path + "releaseId", "must be a release of the same wine that has not ended");
+        if (transferTo != null
+                && sales.find(transferTo)
+                        .filter(it -> it.isRelease() && !it.status().isOver())
+                        .filter(it -> it.plan().productId().equals(plan.productId()))
+                        .isEmpty()) {
+            throw ProblemException.invalid(
+                    path + "releaseId", "must be a release of the same wine that has not ended");
         }
     }
 }

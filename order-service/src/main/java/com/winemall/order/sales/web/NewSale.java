@@ -1,14 +1,14 @@
 package com.winemall.order.sales.web;
 
-import io.swagger.v3.oas.annotations.media.Schema;
-import com.winemall.order.sales.core.SaleKind;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.Safeguards;
-import com.winemall.order.sales.core.Tier;
 import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.Tier;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -68,8 +68,12 @@ record NewSale(
                 "paymentWindow",
                 "must be from PT1S to P30D",
                 problems);
-        require(kind == SaleKind.RELEASE || !plan.hasReleaseTerms(), "kind", "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond, tiers or safeguards", problems);
-requireValidSafeguards(plan, problems);
+        require(
+                kind == SaleKind.RELEASE || !plan.hasReleaseTerms(),
+                "kind",
+                "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond, tiers or safeguards",
+                problems);
+        requireValidSafeguards(plan, problems);
         if (!plan.tiers().isEmpty()) {
             requireValidTiers(plan, problems);
         }

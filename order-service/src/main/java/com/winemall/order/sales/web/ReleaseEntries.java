@@ -1,15 +1,14 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.orchestrator.saga.Decision;
-import com.winemall.order.sales.core.Sale;
 import com.winemall.contracts.EventId;
 import com.winemall.firstcome.Attempt;
 import com.winemall.firstcome.BatchedEntry;
 import com.winemall.firstcome.EntryApi;
-import com.winemall.order.shop.Holidays;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.entry.EnterRelease;
 import com.winemall.order.sales.entry.EnterReleaseHandler;
-import com.winemall.order.sales.SaleCache;
+import com.winemall.order.shop.Holidays;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -49,12 +48,20 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
         return "/api/events/" + poolId + "/entries";
     }
 
-    /// Needs no database while the release is cached. It returns empty for an allocation, whose entries
-/// the gateway then sends as single requests.
-@Override
-public Optional<EnterRelease> check(Caller caller, BatchedEntry entry) {
+    /// Needs no database while the release is cached. It returns empty for an allocation, whose
+    /// entries the gateway then sends as single requests.
+    @Override
+    public Optional<EnterRelease> check(Caller caller, BatchedEntry entry) {
         requireMayEnter(caller);
-        return cache.findRelease(new EventId(entry.poolId())).map(release -> entry(release, caller, entry.quantity(), entry.key(), entry.ticket(), entry.arrivedAt()));
+        return cache.findRelease(new EventId(entry.poolId()))
+                .map(release ->
+                        entry(
+                                release,
+                                caller,
+                                entry.quantity(),
+                                entry.key(),
+                                entry.ticket(),
+                                entry.arrivedAt()));
     }
 
     /// @throws ProblemException if the customer may not enter any sale now
@@ -65,8 +72,23 @@ public Optional<EnterRelease> check(Caller caller, BatchedEntry entry) {
     }
 
     /// @param arrivedAt at the gateway; null for now
-    static EnterRelease entry(Sale release, Caller caller, int quantity, @Nullable String key, @Nullable String ticket, @Nullable Instant arrivedAt) {
-        return new EnterRelease(release, caller.id(), caller.grade(), caller.period(), caller.confirmedAt(), quantity, key, ticket, arrivedAt);
+    static EnterRelease entry(
+            Sale release,
+            Caller caller,
+            int quantity,
+            @Nullable String key,
+            @Nullable String ticket,
+            @Nullable Instant arrivedAt) {
+        return new EnterRelease(
+                release,
+                caller.id(),
+                caller.grade(),
+                caller.period(),
+                caller.confirmedAt(),
+                quantity,
+                key,
+                ticket,
+                arrivedAt);
     }
 
     /// Waits until the entry is decided.

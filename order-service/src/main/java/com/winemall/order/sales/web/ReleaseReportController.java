@@ -1,25 +1,25 @@
 package com.winemall.order.sales.web;
 
-import io.swagger.v3.oas.annotations.tags.Tag;
 import com.winemall.contracts.EventId;
 import com.winemall.firstcome.AdmissionLog;
 import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.PoolAudit;
 import com.winemall.firstcome.PoolAudits;
 import com.winemall.firstcome.Statistics;
-import com.winemall.order.sales.entry.EntryOutcome;
 import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.entry.EntryHistory.Holder;
 import com.winemall.order.sales.entry.EntryHistory.PastEntry;
+import com.winemall.order.sales.entry.EntryOutcome;
 import com.winemall.starter.web.Download;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import java.util.Map;
 import java.util.UUID;
@@ -33,8 +33,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// Statistics, audit and admission log of releases; for operators also who holds what, and what
-/// all others were told.
+/// Statistics, audit and admission log of releases; for operators also who holds what, and what all
+/// others were told.
 @Tag(name = "EventReport")
 @RestController
 @RequestMapping("/api/events")
@@ -117,14 +117,17 @@ class ReleaseReportController {
             @Valid Paging paging) {
         var release = find(id).id();
         return PageOf.of(
-                history.page(release, outcome, paging), paging, () -> history.count(release, outcome));
+                history.page(release, outcome, paging),
+                paging,
+                () -> history.count(release, outcome));
     }
 
     @Operation(summary = "List the customers whose bottles are set aside and not paid for")
     @GetMapping("/{id}/holders")
     PageOf<Holder> holders(@PathVariable UUID id, @Valid Paging paging) {
         var release = find(id).id();
-        return PageOf.of(history.holders(release, paging), paging, () -> history.countHolders(release));
+        return PageOf.of(
+                history.holders(release, paging), paging, () -> history.countHolders(release));
     }
 
     private Sale find(UUID id) {

@@ -3,16 +3,17 @@ package com.winemall.order.sales.web;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.firstcome.AdmissionService;
 import com.winemall.firstcome.AdmissionStatus;
-import com.winemall.starter.web.Caller;
-import java.time.Clock;
-import org.springframework.stereotype.Component;
-import com.winemall.starter.FreshIds;
-import org.jspecify.annotations.Nullable;
-import com.winemall.starter.web.ProblemException;
-import org.springframework.http.ResponseEntity;
+import com.winemall.order.sales.Wishes;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Wish;
-import com.winemall.order.sales.Wishes;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
 /// A customer's requests to a release. The entries of a crowd come together, to [ReleaseEntries].
 @Component
 class ReleaseRequests implements CustomerRequests {
@@ -24,7 +25,13 @@ class ReleaseRequests implements CustomerRequests {
     private final FreshIds ids;
     private final Clock clock;
 
-    ReleaseRequests(ReleaseEntries entries, AdmissionService admissions, EntryAnswers answers, Wishes wishes, FreshIds ids, Clock clock) {
+    ReleaseRequests(
+            ReleaseEntries entries,
+            AdmissionService admissions,
+            EntryAnswers answers,
+            Wishes wishes,
+            FreshIds ids,
+            Clock clock) {
         this.entries = entries;
         this.admissions = admissions;
         this.answers = answers;
@@ -34,7 +41,12 @@ class ReleaseRequests implements CustomerRequests {
     }
 
     @Override
-    public ResponseEntity<EntryView> enter(Sale release, Caller caller, int quantity, @Nullable String key, @Nullable String ticket) {
+    public ResponseEntity<EntryView> enter(
+            Sale release,
+            Caller caller,
+            int quantity,
+            @Nullable String key,
+            @Nullable String ticket) {
         return entries.enter(ReleaseEntries.entry(release, caller, quantity, key, ticket, null));
     }
 
@@ -49,8 +61,7 @@ class ReleaseRequests implements CustomerRequests {
             case AdmissionResult.InLottery(var drawAt) -> EntryView.inLottery(drawAt);
             case AdmissionStatus.NotEntered _ ->
                     throw new ProblemException(
-                            SaleProblem.ENTRY_NOT_FOUND,
-                            "Your entry does not exist, or has ended");
+                            SaleProblem.ENTRY_NOT_FOUND, "Your entry does not exist, or has ended");
             case AdmissionResult.NotReady _ -> throw EntryAnswers.notReady();
         };
     }
@@ -70,16 +81,29 @@ class ReleaseRequests implements CustomerRequests {
 
     @Override
     public OwnWish wishOf(Sale release, Caller caller) {
-        return wishes.find(release.id(), caller.id()).map(wish -> new OwnWish(wish.quantity(), wish.granted(), wish.orderId())).orElse(new OwnWish(0, null, null));
+        return wishes.find(release.id(), caller.id())
+                .map(wish -> new OwnWish(wish.quantity(), wish.granted(), wish.orderId()))
+                .orElse(new OwnWish(0, null, null));
     }
 
     @Override
     public void wish(Sale release, Caller caller, int quantity) {
         if (!wishes.canWish(release.id(), caller.id())) {
-            throw new ProblemException(SaleProblem.ENTRY_NOT_FOUND, "Only customers who have an order of the event can wish for more");
+            throw new ProblemException(
+                    SaleProblem.ENTRY_NOT_FOUND,
+                    "Only customers who have an order of the event can wish for more");
         }
-        if (!wishes.put(new Wish(ids.next(), release.id(), caller.id(), quantity, clock.instant(), null, null))) {
-            throw new ProblemException(SaleProblem.WISH_GRANTED, "An event has one wish per customer");
+        if (!wishes.put(
+                new Wish(
+                        ids.next(),
+                        release.id(),
+                        caller.id(),
+                        quantity,
+                        clock.instant(),
+                        null,
+                        null))) {
+            throw new ProblemException(
+                    SaleProblem.WISH_GRANTED, "An event has one wish per customer");
         }
     }
 

@@ -1,7 +1,8 @@
 package com.winemall.order.sales.web;
 
-import org.springframework.stereotype.Component;
 import com.winemall.order.sales.core.Sale;
+import org.springframework.stereotype.Component;
+
 /// The one place that chooses between the two ways of admission for a customer's request.
 @Component
 record RequestsByKind(ReleaseRequests releases, AllocationRequests allocations) {

@@ -1,13 +1,13 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.RunSaleHandler;
-import com.winemall.order.sales.Sales;
-import io.swagger.v3.oas.annotations.tags.Tag;
-import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.sales.RunSaleHandler;
+import com.winemall.order.sales.Sales;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
@@ -32,7 +32,8 @@ class SaleCancellationController {
     private final Sales sales;
     private final SaleViews views;
 
-    SaleCancellationController(RunSaleHandler running, KnownSales known, Sales sales, SaleViews views) {
+    SaleCancellationController(
+            RunSaleHandler running, KnownSales known, Sales sales, SaleViews views) {
         this.running = running;
         this.known = known;
         this.sales = sales;
@@ -42,7 +43,8 @@ class SaleCancellationController {
     /// Answers when the sale is closed; its orders are cancelled afterwards.
     @Operation(summary = "Call a sale event off, and refund its orders")
     @PostMapping
-    SaleCancellationView callOff(@PathVariable UUID id, @Valid @RequestBody NewSaleCancellation body) {
+    SaleCancellationView callOff(
+            @PathVariable UUID id, @Valid @RequestBody NewSaleCancellation body) {
         views.done(id, running.cancel(new EventId(id), body.message().strip()));
         return progress(id);
     }
@@ -51,10 +53,12 @@ class SaleCancellationController {
     @GetMapping
     SaleCancellationView progress(@PathVariable UUID id) {
         var cancellation = known.stored(id).cancellation();
-if (cancellation == null) {
-throw new ProblemException(SaleProblem.EVENT_NOT_FOUND, "No event with the id %s was called off".formatted(id));
-}
-var orders = sales.recordsOf(new EventId(id)).orderCounts();
+        if (cancellation == null) {
+            throw new ProblemException(
+                    SaleProblem.EVENT_NOT_FOUND,
+                    "No event with the id %s was called off".formatted(id));
+        }
+        var orders = sales.recordsOf(new EventId(id)).orderCounts();
         return new SaleCancellationView(
                 cancellation.message(),
                 cancellation.requestedAt(),
@@ -67,7 +71,7 @@ var orders = sales.recordsOf(new EventId(id)).orderCounts();
 
     /// @param message the merchant's words to the customers
     @Schema(name = "NewCallOff")
-record NewSaleCancellation(
+    record NewSaleCancellation(
             @NotBlank
                     @Size(max = 500)
                     @Pattern(
@@ -79,7 +83,7 @@ record NewSaleCancellation(
     /// @param open orders that are still to be cancelled
     /// @param sent orders that were shipped or collected, and are not cancelled
     @Schema(name = "CallOffView")
-record SaleCancellationView(
+    record SaleCancellationView(
             String message,
             Instant requestedAt,
             boolean finished,

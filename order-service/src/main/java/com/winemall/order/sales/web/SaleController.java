@@ -1,20 +1,17 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.core.Leftover;
-import com.winemall.order.sales.SaleChanges;
-import io.swagger.v3.oas.annotations.tags.Tag;
-import com.winemall.order.sales.core.SaleKind;
 import com.winemall.contracts.EventId;
-import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
@@ -23,15 +20,14 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
 import java.time.Clock;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -59,7 +55,14 @@ class SaleController {
     private final Idempotency idempotency;
     private final Clock clock;
 
-    SaleController(Sales sales, KnownSales known, SaleViews views, SaleChanges changes, RunSaleHandler running, Idempotency idempotency, Clock clock) {
+    SaleController(
+            Sales sales,
+            KnownSales known,
+            SaleViews views,
+            SaleChanges changes,
+            RunSaleHandler running,
+            Idempotency idempotency,
+            Clock clock) {
         this.sales = sales;
         this.known = known;
         this.views = views;
@@ -84,13 +87,20 @@ class SaleController {
             throw ProblemException.invalid("leftover", "is for the kind ALLOCATION");
         }
         var leftover = Objects.requireNonNullElse(body.leftover(), Leftover.FOR_SALE);
-        var answer = idempotency.once(caller, request, body, () -> {
-            known.requireValid(leftover, plan, "leftover.");
-            return created(changes.schedule(kind, plan, leftover));
-        });
+        var answer =
+                idempotency.once(
+                        caller,
+                        request,
+                        body,
+                        () -> {
+                            known.requireValid(leftover, plan, "leftover.");
+                            return created(changes.schedule(kind, plan, leftover));
+                        });
         // A repeated request waits, too: its stored answer is from before the wait.
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
-        var sale = running.awaitUnits(new EventId(UUID.fromString(location.substring(LOCATION.length()))));
+        var sale =
+                running.awaitUnits(
+                        new EventId(UUID.fromString(location.substring(LOCATION.length()))));
         // Clients expect a new release to be SCHEDULED, and a new allocation to have its price.
         return sale.isRelease() && sale.missing() == 0 ? answer : created(sale);
     }
@@ -103,7 +113,10 @@ class SaleController {
     @SecurityRequirements
     @GetMapping
     PageOf<SaleView> list(@Valid Paging paging) {
-        var content = views.of(sales.page(SaleKind.RELEASE, paging.after(), paging.offset(), paging.size()));
+        var content =
+                views.of(
+                        sales.page(
+                                SaleKind.RELEASE, paging.after(), paging.offset(), paging.size()));
         return PageOf.of(content, paging, () -> sales.count(SaleKind.RELEASE));
     }
 
@@ -139,13 +152,13 @@ class SaleController {
     @Operation(summary = "Open a sale event now")
     @PostMapping("/{id}/open")
     SaleView open(@PathVariable UUID id) {
-        return  view(id, running.open(new EventId(id)));
+        return view(id, running.open(new EventId(id)));
     }
 
     @Operation(summary = "Close a sale event")
     @PostMapping("/{id}/close")
     SaleView close(@PathVariable UUID id) {
-        return  view(id, running.close(new EventId(id)));
+        return view(id, running.close(new EventId(id)));
     }
 
     @Operation(summary = "Pause a release")

@@ -1,11 +1,11 @@
 package com.winemall.order.sales.web;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.Tier;
 import com.winemall.starter.web.Patch;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

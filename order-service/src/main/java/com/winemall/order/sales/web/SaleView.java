@@ -1,20 +1,19 @@
 package com.winemall.order.sales.web;
 
-import java.util.function.IntSupplier;
-import io.swagger.v3.oas.annotations.media.Schema;
-import com.winemall.order.sales.core.SaleKind;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.EventId;
 import com.winemall.firstcome.PoolState;
 import com.winemall.firstcome.PoolView;
-import com.winemall.order.sales.core.SaleCancellation;
-import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleStatus;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A sale in answers.
@@ -62,26 +61,77 @@ record SaleView(
     }
 
     /// Shows a release that has no open pool.
-    static SaleView ofRelease(Sale release, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
+    static SaleView ofRelease(
+            Sale release, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
         boolean isOver = release.status().isOver();
-        return withoutPool(release, isOver ? Status.CLOSED : Status.SCHEDULED, isOver ? 0 : release.plan().quantity(), lotteryHash, paymentWindow, now);
+        return withoutPool(
+                release,
+                isOver ? Status.CLOSED : Status.SCHEDULED,
+                isOver ? 0 : release.plan().quantity(),
+                lotteryHash,
+                paymentWindow,
+                now);
     }
 
     /// @param unitsInOrders is only asked while it has not ended
-    static SaleView ofAllocation(Sale allocation, IntSupplier unitsInOrders, Duration paymentWindow, Instant now) {
+    static SaleView ofAllocation(
+            Sale allocation, IntSupplier unitsInOrders, Duration paymentWindow, Instant now) {
         if (allocation.status().isOver() || !now.isBefore(allocation.plan().endsAt())) {
             return withoutPool(allocation, Status.CLOSED, 0, null, paymentWindow, now);
         }
-        return withoutPool(allocation, allocation.offersShares(now) ? Status.OPEN : Status.SCHEDULED, allocation.plan().quantity() - unitsInOrders.getAsInt(), null, paymentWindow, now);
+        return withoutPool(
+                allocation,
+                allocation.offersShares(now) ? Status.OPEN : Status.SCHEDULED,
+                allocation.plan().quantity() - unitsInOrders.getAsInt(),
+                null,
+                paymentWindow,
+                now);
     }
 
-    private static SaleView withoutPool(Sale sale, Status status, int remaining, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
+    private static SaleView withoutPool(
+            Sale sale,
+            Status status,
+            int remaining,
+            @Nullable String lotteryHash,
+            Duration paymentWindow,
+            Instant now) {
         boolean isShort = sale.missing() > 0;
-        return new SaleView(sale.id(), sale.isRelease() ? null : sale.kind(), sale.plan().orPayableWithin(paymentWindow), status, isShort ? SaleProblem.NOT_ENOUGH_STOCK.code() : null, isShort ? sale.available() : null, isShort ? sale.missing() : null, sale.cancellationMessage(), remaining, 0, null, lotteryHash, now);
+        return new SaleView(
+                sale.id(),
+                sale.isRelease() ? null : sale.kind(),
+                sale.plan().orPayableWithin(paymentWindow),
+                status,
+                isShort ? SaleProblem.NOT_ENOUGH_STOCK.code() : null,
+                isShort ? sale.available() : null,
+                isShort ? sale.missing() : null,
+                sale.cancellationMessage(),
+                remaining,
+                0,
+                null,
+                lotteryHash,
+                now);
     }
 
-    static SaleView ofOpenRelease(Sale release, PoolView pool, @Nullable String lotteryHash, Duration paymentWindow, Instant now) {
-        return new SaleView(release.id(), null, release.plan().orPayableWithin(paymentWindow), status(release, pool, now), pool.pauseReason(), null, null, null, Math.max(0, pool.free() - release.waves().keptAt(now)), pool.waiting(), pool.held(), lotteryHash, now);
+    static SaleView ofOpenRelease(
+            Sale release,
+            PoolView pool,
+            @Nullable String lotteryHash,
+            Duration paymentWindow,
+            Instant now) {
+        return new SaleView(
+                release.id(),
+                null,
+                release.plan().orPayableWithin(paymentWindow),
+                status(release, pool, now),
+                pool.pauseReason(),
+                null,
+                null,
+                null,
+                Math.max(0, pool.free() - release.waves().keptAt(now)),
+                pool.waiting(),
+                pool.held(),
+                lotteryHash,
+                now);
     }
 
     private static Status status(Sale release, PoolView pool, Instant now) {

@@ -1,31 +1,33 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.Allocations;
-import java.time.Clock;
-import com.winemall.starter.web.CommonProblem;
-import org.springframework.stereotype.Component;
-import com.winemall.order.sales.core.Draw;
-import java.util.List;
 import com.winemall.firstcome.Lotteries;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import com.winemall.order.orders.core.OrderTimes;
-import com.winemall.order.sales.core.Placing;
 import com.winemall.firstcome.PoolView;
 import com.winemall.firstcome.Pools;
-import com.winemall.starter.web.Problem;
-import com.winemall.starter.web.ProblemException;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.sales.Allocations;
+import com.winemall.order.sales.RunSaleHandler.Outcome;
+import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.Placing;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
-import com.winemall.order.sales.RunSaleHandler.Outcome;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
 /// Turns sales, and the outcomes of commands to them, into answers.
 @Component
 public class SaleViews {
 
-    private static final Problem OVER_ALLOCATED = new Problem("OVER_ALLOCATED", 409, "The allocation has too few units for this");
+    private static final Problem OVER_ALLOCATED =
+            new Problem("OVER_ALLOCATED", 409, "The allocation has too few units for this");
 
     private final Pools pools;
     private final Lotteries lotteries;
@@ -33,7 +35,12 @@ public class SaleViews {
     private final OrderTimes times;
     private final Clock clock;
 
-    SaleViews(Pools pools, Lotteries lotteries, Allocations allocations, OrderTimes times, Clock clock) {
+    SaleViews(
+            Pools pools,
+            Lotteries lotteries,
+            Allocations allocations,
+            OrderTimes times,
+            Clock clock) {
         this.pools = pools;
         this.lotteries = lotteries;
         this.allocations = allocations;
@@ -47,7 +54,13 @@ public class SaleViews {
 
     /// Reads all pools at once.
     List<SaleView> of(List<Sale> sales) {
-        var open = pools.findAll(sales.stream().filter(sale -> sale.isRelease() && sale.status() == SaleStatus.OPEN).map(sale -> sale.id().value()).toList());
+        var open =
+                pools.findAll(
+                        sales.stream()
+                                .filter(sale ->
+                                        sale.isRelease() && sale.status() == SaleStatus.OPEN)
+                                .map(sale -> sale.id().value())
+                                .toList());
         return sales.stream().map(sale -> of(sale, open.get(sale.id().value()))).toList();
     }
 
@@ -55,10 +68,13 @@ public class SaleViews {
         var window = times.reservationWindow();
         var now = clock.instant();
         if (!sale.isRelease()) {
-            return SaleView.ofAllocation(sale, () -> allocations.unitsInOrders(sale.id()), window, now);
+            return SaleView.ofAllocation(
+                    sale, () -> allocations.unitsInOrders(sale.id()), window, now);
         }
         var lotteryHash = lotteries.hashOf(sale.id().value());
-        return pool == null ? SaleView.ofRelease(sale, lotteryHash, window, now) : SaleView.ofOpenRelease(sale, pool, lotteryHash, window, now);
+        return pool == null
+                ? SaleView.ofRelease(sale, lotteryHash, window, now)
+                : SaleView.ofOpenRelease(sale, pool, lotteryHash, window, now);
     }
 
     /// Returns the sale after a command that was carried out.
@@ -68,8 +84,15 @@ public class SaleViews {
         return switch (outcome.orElseThrow(() -> SaleProblem.notFound(id))) {
             case Outcome.Done(var sale) -> sale;
             case Outcome.Refused(var sale, var why) -> throw problem(sale, why);
-            case Outcome.NotEnoughStock(_, var available) -> throw new ProblemException(SaleProblem.NOT_ENOUGH_STOCK, "The sale can have %d units in all".formatted(available), Map.of("available", available));
-            case Outcome.NoAnswer _ -> throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "product-service has not answered yet; the sale gets its units when it does");
+            case Outcome.NotEnoughStock(_, var available) ->
+                    throw new ProblemException(
+                            SaleProblem.NOT_ENOUGH_STOCK,
+                            "The sale can have %d units in all".formatted(available),
+                            Map.of("available", available));
+            case Outcome.NoAnswer _ ->
+                    throw new ProblemException(
+                            CommonProblem.SERVICE_UNAVAILABLE,
+                            "product-service has not answered yet; the sale gets its units when it does");
         };
     }
 
@@ -85,21 +108,63 @@ public class SaleViews {
         return switch (refusal) {
             case Refusal.WrongStatus(var what) -> {
                 var status = of(sale).status();
-                yield new ProblemException(SaleProblem.WRONG_STATUS, what, sale.isRelease() ? Map.of("eventStatus", status) : Map.of("eventStatus", status, "allocationStatus", AllocationStatus.of(sale)));
+                yield new ProblemException(
+                        SaleProblem.WRONG_STATUS,
+                        what,
+                        sale.isRelease()
+                                ? Map.of("eventStatus", status)
+                                : Map.of(
+                                        "eventStatus",
+                                        status,
+                                        "allocationStatus",
+                                        AllocationStatus.of(sale)));
             }
-            case Refusal.HasCustomers _ -> new ProblemException(SaleProblem.EVENT_HAS_CUSTOMERS, "Close it or call it off instead");
-            case Refusal.StillOpen _ -> new ProblemException(SaleProblem.EVENT_STILL_OPEN, "Close it, and try again in a moment");
-            case Refusal.IsTransferTarget _ -> new ProblemException(SaleProblem.EVENT_IS_HEIR, "Choose another leftover for the allocation first");
-            case Refusal.NotOpen(var startsAt) -> new ProblemException(SaleProblem.EVENT_NOT_OPEN, "The offers have not been sent yet", Map.of("startsAt", startsAt));
-            case Refusal.Ended(var endsAt) -> new ProblemException(SaleProblem.EVENT_CLOSED, "The time to decide ended at " + endsAt);
-            case Refusal.NoShare _ -> new ProblemException(SaleProblem.INELIGIBLE, "No units of this allocation are yours");
-            case Refusal.TakenBefore(var orderId) -> new ProblemException(SaleProblem.ALREADY_ENTERED, "You have taken your whole share, or have an unpaid order of it", Map.of("orderId", orderId));
-            case Refusal.MoreThanTheShare(var left) -> ProblemException.invalid("quantity", "must be at most " + left);
-            case Refusal.NotBackYet _ -> new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "Your last order is still being cancelled; try again in a moment");
-            case Refusal.KeyReused _ -> new ProblemException(CommonProblem.IDEMPOTENCY_KEY_REUSED, "Use a new key for another request");
-            case Refusal.TooFewUnits(var wanted, var available) -> new ProblemException(OVER_ALLOCATED, "This needs %d units, and %d are available".formatted(wanted, available), Map.of("available", available));
-            case Refusal.LessThanTaken(_, var taken) -> ProblemException.invalid("quantity", "must be at least " + taken);
-            case Refusal.WishGranted _ -> new ProblemException(SaleProblem.WISH_GRANTED, "Cancel the order instead");
+            case Refusal.HasCustomers _ ->
+                    new ProblemException(
+                            SaleProblem.EVENT_HAS_CUSTOMERS, "Close it or call it off instead");
+            case Refusal.StillOpen _ ->
+                    new ProblemException(
+                            SaleProblem.EVENT_STILL_OPEN, "Close it, and try again in a moment");
+            case Refusal.IsTransferTarget _ ->
+                    new ProblemException(
+                            SaleProblem.EVENT_IS_HEIR,
+                            "Choose another leftover for the allocation first");
+            case Refusal.NotOpen(var startsAt) ->
+                    new ProblemException(
+                            SaleProblem.EVENT_NOT_OPEN,
+                            "The offers have not been sent yet",
+                            Map.of("startsAt", startsAt));
+            case Refusal.Ended(var endsAt) ->
+                    new ProblemException(
+                            SaleProblem.EVENT_CLOSED, "The time to decide ended at " + endsAt);
+            case Refusal.NoShare _ ->
+                    new ProblemException(
+                            SaleProblem.INELIGIBLE, "No units of this allocation are yours");
+            case Refusal.TakenBefore(var orderId) ->
+                    new ProblemException(
+                            SaleProblem.ALREADY_ENTERED,
+                            "You have taken your whole share, or have an unpaid order of it",
+                            Map.of("orderId", orderId));
+            case Refusal.MoreThanTheShare(var left) ->
+                    ProblemException.invalid("quantity", "must be at most " + left);
+            case Refusal.NotBackYet _ ->
+                    new ProblemException(
+                            CommonProblem.SERVICE_UNAVAILABLE,
+                            "Your last order is still being cancelled; try again in a moment");
+            case Refusal.KeyReused _ ->
+                    new ProblemException(
+                            CommonProblem.IDEMPOTENCY_KEY_REUSED,
+                            "Use a new key for another request");
+            case Refusal.TooFewUnits(var wanted, var available) ->
+                    new ProblemException(
+                            OVER_ALLOCATED,
+                            "This needs %d units, and %d are available"
+                                    .formatted(wanted, available),
+                            Map.of("available", available));
+            case Refusal.LessThanTaken(_, var taken) ->
+                    ProblemException.invalid("quantity", "must be at least " + taken);
+            case Refusal.WishGranted _ ->
+                    new ProblemException(SaleProblem.WISH_GRANTED, "Cancel the order instead");
         };
     }
 }

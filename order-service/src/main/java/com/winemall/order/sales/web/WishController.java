@@ -1,15 +1,13 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.web.CustomerRequests.OwnWish;
-import com.winemall.order.sales.GrantWishHandler;
-import com.winemall.order.sales.core.Wish;
-import com.winemall.order.sales.Wishes;
-import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.shop.Holidays;
-import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.GrantWishHandler.Outcome;
 import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.sales.GrantWishHandler;
+import com.winemall.order.sales.GrantWishHandler.Outcome;
+import com.winemall.order.sales.Wishes;
+import com.winemall.order.sales.core.Wish;
+import com.winemall.order.sales.web.CustomerRequests.OwnWish;
+import com.winemall.order.shop.Holidays;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -20,11 +18,9 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -52,7 +48,14 @@ class WishController {
     private final Holidays holidays;
     private final FreshIds ids;
 
-    WishController(Wishes wishes, GrantWishHandler granting, OrderWatchers watchers, KnownSales known, RequestsByKind requests, Holidays holidays, FreshIds ids) {
+    WishController(
+            Wishes wishes,
+            GrantWishHandler granting,
+            OrderWatchers watchers,
+            KnownSales known,
+            RequestsByKind requests,
+            Holidays holidays,
+            FreshIds ids) {
         this.wishes = wishes;
         this.granting = granting;
         this.watchers = watchers;
@@ -66,7 +69,7 @@ class WishController {
     @GetMapping("/me")
     OwnWish mine(Caller caller, @PathVariable UUID id) {
         var sale = known.get(id);
-return requests.of(sale).wishOf(sale, caller);
+        return requests.of(sale).wishOf(sale, caller);
     }
 
     @Operation(summary = "Wish for more bottles")
@@ -74,8 +77,8 @@ return requests.of(sale).wishOf(sale, caller);
     OwnWish wish(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewWish body) {
         holidays.requireOpen();
         var sale = known.get(id);
-requests.of(sale).wish(sale, caller, body.quantity());
-return new OwnWish(body.quantity(), null, null);
+        requests.of(sale).wish(sale, caller, body.quantity());
+        return new OwnWish(body.quantity(), null, null);
     }
 
     @Operation(summary = "Withdraw the customer's wish")
@@ -83,7 +86,7 @@ return new OwnWish(body.quantity(), null, null);
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void withdraw(Caller caller, @PathVariable UUID id) {
         var sale = known.get(id);
-requests.of(sale).withdrawWish(sale, caller);
+        requests.of(sale).withdrawWish(sale, caller);
     }
 
     @Operation(summary = "List the wishes for more bottles of a sale event")
@@ -101,7 +104,8 @@ requests.of(sale).withdrawWish(sale, caller);
         holidays.requireOpen();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
-            return switch (granting.handle(known.release(id).id(), wishId, body.quantity(), orderId)) {
+            return switch (granting.handle(
+                    known.release(id).id(), wishId, body.quantity(), orderId)) {
                 case Outcome.Granted(var wish, var order) -> {
                     if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
                         throw new ProblemException(
@@ -136,10 +140,6 @@ requests.of(sale).withdrawWish(sale, caller);
         }
     }
 
-    
-
     /// Units that a customer wishes for, or that staff grant.
     record NewWish(@NotNull @Min(1) @Max(999) Integer quantity) {}
-
-    
 }

@@ -1,13 +1,13 @@
 package com.winemall.order.backoffice.exports;
 
-import com.winemall.order.Answer;
-import com.winemall.order.Client;
-import com.winemall.order.OrderServiceTest;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

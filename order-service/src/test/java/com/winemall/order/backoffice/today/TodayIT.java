@@ -3,9 +3,9 @@ package com.winemall.order.backoffice.today;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
+import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.settings.ConsumerLaw;
 import java.time.Clock;
 import java.time.Instant;

@@ -97,8 +97,7 @@ class LockedOrderTest {
 
     @Test
     void an_order_counts_as_refused_only_if_it_ended_by_itself_before_it_could_be_paid() {
-        assertThat(aWish().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused())
-                .isTrue();
+        assertThat(aWish().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused()).isTrue();
         assertThat(aWish().accepted().cancelled().order.wasRefused()).isFalse();
         assertThat(aWish().cancelled().order.wasRefused()).isFalse();
         assertThat(anOrder().order.wasRefused()).isFalse();
@@ -255,7 +254,12 @@ class LockedOrderTest {
 
     @Test
     void an_order_keeps_the_first_terms_that_its_customer_accepted() {
-        var stored = aWish().accepted().then(it -> { it.acceptTerms("2026-01"); it.acceptTerms("2026-02"); });
+        var stored =
+                aWish().accepted()
+                        .then(it -> {
+                            it.acceptTerms("2026-01");
+                            it.acceptTerms("2026-02");
+                        });
 
         assertThat(stored.order.checkout().termsVersion()).isEqualTo("2026-01");
     }
@@ -266,7 +270,11 @@ class LockedOrderTest {
 
     private static StoredOrder aWish() {
         return new StoredOrder(
-                Order.ofSale(ID, CUSTOMER, LineItem.agreed(ALMAVIVA, 2, 30_000), new Order.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null),
+                Order.ofSale(
+                        ID,
+                        CUSTOMER,
+                        LineItem.agreed(ALMAVIVA, 2, 30_000),
+                        new Order.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null),
                         TIMES,
                         NOON));
     }

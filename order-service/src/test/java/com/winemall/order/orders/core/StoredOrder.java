@@ -1,8 +1,5 @@
 package com.winemall.order.orders.core;
 
-import java.util.Objects;
-import org.springframework.util.ReflectionUtils;
-import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -29,10 +26,13 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ReflectionUtils;
 
 /// One order with its rows, in memory. It has two bottles of Almaviva for 30,000 won each and a
 /// Barolo for 20,000 won, with a discount of 1,000 won: the lines' shares are 750 and 250.
@@ -117,7 +117,13 @@ public final class StoredOrder {
                         ID,
                         CUSTOMER,
                         LineItem.ordered(ALMAVIVA, 2, null),
-                        new Order.Terms(whenOutOfStock == WhenOutOfStock.RESERVE ? OrderOrigin.QUEUE : OrderOrigin.ADMISSION, whenOutOfStock, new EventId(new UUID(0, 5)), null),
+                        new Order.Terms(
+                                whenOutOfStock == WhenOutOfStock.RESERVE
+                                        ? OrderOrigin.QUEUE
+                                        : OrderOrigin.ADMISSION,
+                                whenOutOfStock,
+                                new EventId(new UUID(0, 5)),
+                                null),
                         TIMES,
                         NOON));
     }
@@ -270,8 +276,15 @@ public final class StoredOrder {
 
     /// Returns the order as it would be read after it was stored, without the marks of its changes.
     private static Order reread(Order order) {
-        var state = new OrderState(order.checkout(), order.bill(), order.status(), order.version(), order.updatedAt());
-        ReflectionUtils.shallowCopyFieldState(Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
+        var state =
+                new OrderState(
+                        order.checkout(),
+                        order.bill(),
+                        order.status(),
+                        order.version(),
+                        order.updatedAt());
+        ReflectionUtils.shallowCopyFieldState(
+                Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
         var placement = ReflectionTestUtils.getField(order, "placement");
         return new Order((Order.Placement) Objects.requireNonNull(placement), state);
     }

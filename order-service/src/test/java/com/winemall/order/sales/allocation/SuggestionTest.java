@@ -1,9 +1,9 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.orders.Buyers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.orders.Buyers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;

@@ -52,12 +52,7 @@ class HoldingsTest {
 
     private static Draw granted(CustomerId customer, Draw.State state) {
         return new Draw(
-                LogEntry.Action.GRANTED,
-                customer,
-                new OrderId(UUID.randomUUID()),
-                1,
-                null,
-                state);
+                LogEntry.Action.GRANTED, customer, new OrderId(UUID.randomUUID()), 1, null, state);
     }
 
     private static CustomerId customer(int number) {

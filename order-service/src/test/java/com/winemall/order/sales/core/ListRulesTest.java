@@ -1,45 +1,40 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
-import java.util.Map;
-import java.util.Optional;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.contracts.order.QueueEvent;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static com.winemall.order.sales.core.SaleKind.ALLOCATION;
-import static com.winemall.order.sales.core.StoredSale.NOON;
 import static com.winemall.order.sales.core.StoredSale.END;
-import static com.winemall.order.sales.core.StoredSale.PRICE;
 import static com.winemall.order.sales.core.StoredSale.ID;
-import static com.winemall.order.sales.core.StoredSale.WINE;
 import static com.winemall.order.sales.core.StoredSale.KIM;
 import static com.winemall.order.sales.core.StoredSale.LEE;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
 import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.open;
 import static com.winemall.order.sales.core.StoredSale.plan;
 import static com.winemall.order.sales.core.StoredSale.planned;
-import static com.winemall.order.sales.core.StoredSale.open;
-import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
-import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
-import com.winemall.contracts.product.AllotmentCommand.AllotStock;
-import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
-import com.winemall.order.sales.core.LogEntry.Action;
-import com.winemall.contracts.order.QueueEvent.AllocationOffered;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
+import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
 import com.winemall.contracts.order.QueueEvent.WishNotGranted;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.sales.core.LogEntry.Action;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
 
 /// What only allocations do.
 class ListRulesTest {
 
-    private static final Leftover FOR_A_RELEASE = new Leftover(Leftover.Destination.RELEASE, new EventId(new UUID(1, 2)));
+    private static final Leftover FOR_A_RELEASE =
+            new Leftover(Leftover.Destination.RELEASE, new EventId(new UUID(1, 2)));
     private static final Leftover FOR_STAFF = new Leftover(Leftover.Destination.STAFF, null);
 
     private final StoredSale stored = open(ALLOCATION);
@@ -50,9 +45,18 @@ class ListRulesTest {
         early.list(Map.of(KIM, 2));
 
         assertThat(early.notices).isEmpty();
-        assertThat(early.<Placing>changeShare(KIM, it -> it.take(1, null))).isEqualTo(new Placing.Refused(new Refusal.NotOpen(NOON)));
-        assertThat(early.whenDue().notices).containsExactly(new AllocationOffered(ID, KIM, 1, "Noon", 2, PRICE, END, NOON));
-        assertThat(early.ended().returned(5).log).extracting(LogEntry::action, LogEntry::quantity).containsExactly(tuple(Action.ALLOTTED, 5), tuple(Action.LISTED, 2), tuple(Action.OPENED, 2), tuple(Action.ENDED, 5), tuple(Action.RETURNED, 5));
+        assertThat(early.<Placing>changeShare(KIM, it -> it.take(1, null)))
+                .isEqualTo(new Placing.Refused(new Refusal.NotOpen(NOON)));
+        assertThat(early.whenDue().notices)
+                .containsExactly(new AllocationOffered(ID, KIM, 1, "Noon", 2, PRICE, END, NOON));
+        assertThat(early.ended().returned(5).log)
+                .extracting(LogEntry::action, LogEntry::quantity)
+                .containsExactly(
+                        tuple(Action.ALLOTTED, 5),
+                        tuple(Action.LISTED, 2),
+                        tuple(Action.OPENED, 2),
+                        tuple(Action.ENDED, 5),
+                        tuple(Action.RETURNED, 5));
     }
 
     @Test
@@ -74,7 +78,10 @@ class ListRulesTest {
         assertThat(stored.sale.dueAt()).isEqualTo(END);
         stored.then(it -> it.replan(plan(5).between(NOON, END.plusSeconds(600)))).whenDue();
 
-        assertThat(stored.notices).hasOnlyElementsOfType(AllocationEnding.class).extracting(QueueEvent::customerId, QueueEvent::ticket).containsExactly(tuple(KIM, 3L), tuple(KIM, 4L));
+        assertThat(stored.notices)
+                .hasOnlyElementsOfType(AllocationEnding.class)
+                .extracting(QueueEvent::customerId, QueueEvent::ticket)
+                .containsExactly(tuple(KIM, 3L), tuple(KIM, 4L));
     }
 
     @Test
@@ -86,8 +93,10 @@ class ListRulesTest {
         assertThat(stored.list(Map.of(KIM, 5))).contains(new Refusal.TooFewUnits(5, 4));
         assertThat(stored.list(Map.of(KIM, 1))).contains(new Refusal.LessThanTaken(0, 2));
         assertThat(stored.list(Map.of(KIM, 4))).isEmpty();
-        assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF))).isEqualTo(new Placing.Refused(new Refusal.TooFewUnits(1, 0)));
-        assertThat(stored.at(END).list(Map.of(KIM, 2))).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF)))
+                .isEqualTo(new Placing.Refused(new Refusal.TooFewUnits(1, 0)));
+        assertThat(stored.at(END).list(Map.of(KIM, 2)))
+                .containsInstanceOf(Refusal.WrongStatus.class);
     }
 
     @Test
@@ -95,7 +104,8 @@ class ListRulesTest {
         var early = planned(ALLOCATION);
         early.list(Map.of(KIM, 4));
 
-        assertThat(early.<Optional<Refusal>>change(it -> it.replan(plan(3)))).contains(new Refusal.TooFewUnits(4, 3));
+        assertThat(early.<Optional<Refusal>>change(it -> it.replan(plan(3))))
+                .contains(new Refusal.TooFewUnits(4, 3));
         assertThat(early.<Optional<Refusal>>change(it -> it.replan(plan(4)))).isEmpty();
     }
 
@@ -107,13 +117,16 @@ class ListRulesTest {
         var first = stored.orders.getLast();
 
         assertThat(first.origin()).isEqualTo(OrderOrigin.SHARE);
-        assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.TakenBefore(first.id())));
+        assertThat(take(KIM, 1))
+                .isEqualTo(new Placing.Refused(new Refusal.TakenBefore(first.id())));
         stored.states.put(first.id(), Draw.State.ENDING);
         assertThat(take(KIM, 2)).isEqualTo(new Placing.Refused(new Refusal.NotBackYet()));
         stored.states.put(first.id(), Draw.State.ENDED);
         assertThat(take(KIM, 3)).isInstanceOf(Placing.Placed.class);
         stored.states.put(stored.orders.getLast().id(), Draw.State.PAID);
-        assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.TakenBefore(stored.orders.getLast().id())));
+        assertThat(take(KIM, 1))
+                .isEqualTo(
+                        new Placing.Refused(new Refusal.TakenBefore(stored.orders.getLast().id())));
     }
 
     @Test
@@ -122,7 +135,8 @@ class ListRulesTest {
         var first = stored.changeShare(KIM, it -> it.take(2, "key"));
 
         assertThat(stored.<Placing>changeShare(KIM, it -> it.take(2, "key"))).isEqualTo(first);
-        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(1, "key"))).isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
+        assertThat(stored.<Placing>changeShare(KIM, it -> it.take(1, "key")))
+                .isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
         assertThat(stored.orders).hasSize(1);
     }
 
@@ -160,7 +174,8 @@ class ListRulesTest {
 
         stored.change(it -> it.delete(STAFF));
 
-        assertThat(stored.notices).hasExactlyElementsOfTypes(AllocationOffered.class, AllocationWithdrawn.class);
+        assertThat(stored.notices)
+                .hasExactlyElementsOfTypes(AllocationOffered.class, AllocationWithdrawn.class);
         assertThat(stored.shares).isEmpty();
         assertThat(stored.last(ReturnAllotment.class).heir()).isNull();
     }
@@ -169,18 +184,22 @@ class ListRulesTest {
     void the_rest_for_a_release_that_has_ended_waits_for_staff() {
         stored.transferTarget = SaleStatus.CLOSING;
 
-        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status()).isEqualTo(SaleStatus.KEPT);
-        assertThat(stored.then(it -> it.choose(Leftover.FOR_SALE)).sale.status()).isEqualTo(SaleStatus.RETURNING);
+        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status())
+                .isEqualTo(SaleStatus.KEPT);
+        assertThat(stored.then(it -> it.choose(Leftover.FOR_SALE)).sale.status())
+                .isEqualTo(SaleStatus.RETURNING);
     }
 
     @Test
     void the_rest_waits_for_a_release_that_is_getting_its_own_units() {
         stored.transferTarget = SaleStatus.ALLOTTING;
-        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status()).isEqualTo(SaleStatus.SETTLED);
+        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status())
+                .isEqualTo(SaleStatus.SETTLED);
 
         stored.transferTarget = SaleStatus.OPEN;
 
-        assertThat(stored.whenDue().last(ReturnAllotment.class).heir()).isEqualTo(FOR_A_RELEASE.releaseId());
+        assertThat(stored.whenDue().last(ReturnAllotment.class).heir())
+                .isEqualTo(FOR_A_RELEASE.releaseId());
     }
 
     @Test
@@ -202,7 +221,9 @@ class ListRulesTest {
         assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.Ended(NOON)));
         assertThat(stored.orders).isEmpty();
 
-        assertThat(stored.allotted().orders).extracting(Order::units, Order::origin).containsExactly(tuple(8, OrderOrigin.WISH));
+        assertThat(stored.allotted().orders)
+                .extracting(Order::units, Order::origin)
+                .containsExactly(tuple(8, OrderOrigin.WISH));
         assertThat(wish(KIM, 0)).contains(new Refusal.WishGranted());
     }
 
@@ -213,7 +234,8 @@ class ListRulesTest {
         stored.states.put(stored.orders.getLast().id(), Draw.State.PAID);
         wish(LEE, 1);
 
-        assertThat(stored.ended().notices.getLast()).isEqualTo(new WishNotGranted(ID, LEE, 3, "Noon", NOON));
+        assertThat(stored.ended().notices.getLast())
+                .isEqualTo(new WishNotGranted(ID, LEE, 3, "Noon", NOON));
     }
 
     @Test
@@ -224,7 +246,8 @@ class ListRulesTest {
         stored.then(it -> it.cancel("Corked."));
 
         assertThat(take(KIM, 1)).isInstanceOf(Placing.Refused.class);
-        assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF))).isInstanceOf(Placing.Refused.class);
+        assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF)))
+                .isInstanceOf(Placing.Refused.class);
         assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
         assertThat(stored.orders).isEmpty();
         assertThat(stored.notices).doesNotHaveAnyElementsOfTypes(WishNotGranted.class);

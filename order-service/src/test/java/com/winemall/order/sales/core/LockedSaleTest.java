@@ -1,33 +1,33 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.CommandId;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Optional;
-import com.winemall.contracts.OrderId;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.winemall.contracts.order.QueueEvent;
-import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
-import static com.winemall.order.sales.core.StoredSale.NOON;
 import static com.winemall.order.sales.core.StoredSale.END;
-import static com.winemall.order.sales.core.StoredSale.PRICE;
 import static com.winemall.order.sales.core.StoredSale.ID;
-import static com.winemall.order.sales.core.StoredSale.WINE;
 import static com.winemall.order.sales.core.StoredSale.KIM;
 import static com.winemall.order.sales.core.StoredSale.LEE;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
 import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.WINE;
+import static com.winemall.order.sales.core.StoredSale.open;
 import static com.winemall.order.sales.core.StoredSale.plan;
 import static com.winemall.order.sales.core.StoredSale.planned;
-import static com.winemall.order.sales.core.StoredSale.open;
-import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
-import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What releases and allocations have in common.
@@ -38,7 +38,9 @@ class LockedSaleTest {
     void a_new_sale_repeats_its_earmark_until_it_is_answered(SaleKind kind) {
         var stored = planned(kind);
 
-        assertThat(stored.commands).containsExactly(new EarmarkStock(new CommandId(ID + "/earmark/1"), ID, 1, WINE, 5));
+        assertThat(stored.commands)
+                .containsExactly(
+                        new EarmarkStock(new CommandId(ID + "/earmark/1"), ID, 1, WINE, 5));
         assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(5));
         assertThat(stored.sale.awaitsUnits()).isTrue();
         assertThat(stored.whenDue().commands).hasSize(2);
@@ -63,7 +65,8 @@ class LockedSaleTest {
         stored.change(it -> it.replan(plan(9).between(NOON.plusSeconds(60), END)));
 
         assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
-        assertThat(stored.last(EarmarkStock.class)).isEqualTo(new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9));
+        assertThat(stored.last(EarmarkStock.class))
+                .isEqualTo(new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9));
         assertThat(stored.sale.available()).isNull();
         assertThat(stored.sale.opensAt()).isEqualTo(NOON.plusSeconds(60));
     }
@@ -78,8 +81,12 @@ class LockedSaleTest {
         assertThat(stored.rejected(4).sale.missing()).isEqualTo(1);
         assertThat(stored.commands.getLast()).isInstanceOf(EarmarkStock.class);
         assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(30));
-        assertThat(stored.whenDue().last(AllotStock.class).commandId()).isNotEqualTo(first.commandId());
-        assertThat(stored.<Boolean>change(it -> it.apply(new AllotmentRejected(first.commandId(), ID, 5, 4)))).isFalse();
+        assertThat(stored.whenDue().last(AllotStock.class).commandId())
+                .isNotEqualTo(first.commandId());
+        assertThat(
+                        stored.<Boolean>change(
+                                it -> it.apply(new AllotmentRejected(first.commandId(), ID, 5, 4))))
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -108,7 +115,8 @@ class LockedSaleTest {
         stored.then(LockedSale::close);
 
         assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
-        assertThat(stored.whenDue().commands).endsWith(stored.last(ReturnAllotment.class), stored.last(ReturnAllotment.class));
+        assertThat(stored.whenDue().commands)
+                .endsWith(stored.last(ReturnAllotment.class), stored.last(ReturnAllotment.class));
         assertThat(stored.returned(5).sale.status()).isEqualTo(SaleStatus.CLOSED);
         assertThat(stored.sale.dueAt()).isNull();
     }
@@ -125,7 +133,10 @@ class LockedSaleTest {
         assertThat(stored.whenDue().commands).endsWith(asked, asked);
         assertThat(stored.allotted().sale.plan().quantity()).isEqualTo(8);
         assertThat(stored.sale.awaitsUnits()).isFalse();
-        assertThat(stored.<Boolean>change(it -> it.apply(new StockAllotted(asked.commandId(), ID, 8, PRICE)))).isFalse();
+        assertThat(
+                        stored.<Boolean>change(
+                                it -> it.apply(new StockAllotted(asked.commandId(), ID, 8, PRICE))))
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -152,7 +163,8 @@ class LockedSaleTest {
         assertRefused(open(kind).ended(), it -> it.choose(Leftover.FOR_SALE));
     }
 
-    private static void assertRefused(StoredSale stored, Function<LockedSale, Optional<Refusal>> rule) {
+    private static void assertRefused(
+            StoredSale stored, Function<LockedSale, Optional<Refusal>> rule) {
         var before = stored.sale;
         var commands = List.copyOf(stored.commands);
 
@@ -186,14 +198,29 @@ class LockedSaleTest {
 
         assertThat(stored.cancellable).isEmpty();
         assertThat(stored.notices).extracting(QueueEvent::customerId).containsExactly(KIM, LEE);
-        assertThat(stored.sale.status()).as("while an order is being paid").isEqualTo(SaleStatus.SETTLED);
+        assertThat(stored.sale.status())
+                .as("while an order is being paid")
+                .isEqualTo(SaleStatus.SETTLED);
 
         stored.openOrders = 0;
         stored.then(it -> it.cancel("Once more.")).tick().whenDue();
 
-        assertThat(stored.sale.cancellation()).isEqualTo(new SaleCancellation("Corked.", NOON, LEE.value(), 2, null));
+        assertThat(stored.sale.cancellation())
+                .isEqualTo(new SaleCancellation("Corked.", NOON, LEE.value(), 2, null));
         assertThat(stored.notices).hasSize(2);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_cancellation_gets_its_turn_when_the_timer_is_slow(SaleKind kind) {
+        var stored = open(kind);
+        stored.cancellable.add(new OrderId(new UUID(4, 1)));
+        stored.then(it -> it.cancel("Corked.")).then(LockedSale::admissionsStored);
+
+        stored.at(NOON.plusSeconds(2)).tick().at(NOON.plusSeconds(4)).tick();
+
+        assertThat(stored.cancellable).isEmpty();
     }
 
     @ParameterizedTest
@@ -202,10 +229,12 @@ class LockedSaleTest {
         var stored = planned(kind);
 
         stored.participants.add(KIM);
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.HasCustomers());
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+                .contains(new Refusal.HasCustomers());
         stored.participants.clear();
         stored.isTransferTarget = true;
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.IsTransferTarget());
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+                .contains(new Refusal.IsTransferTarget());
         stored.isTransferTarget = false;
         assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).isEmpty();
 

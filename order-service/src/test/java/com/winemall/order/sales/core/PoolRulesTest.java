@@ -1,35 +1,31 @@
 package com.winemall.order.sales.core;
 
+import static com.winemall.order.sales.core.SaleKind.RELEASE;
+import static com.winemall.order.sales.core.StoredSale.END;
+import static com.winemall.order.sales.core.StoredSale.ID;
+import static com.winemall.order.sales.core.StoredSale.KIM;
+import static com.winemall.order.sales.core.StoredSale.LEE;
+import static com.winemall.order.sales.core.StoredSale.NOON;
+import static com.winemall.order.sales.core.StoredSale.PRICE;
+import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.WINE;
+import static com.winemall.order.sales.core.StoredSale.open;
+import static com.winemall.order.sales.core.StoredSale.plan;
+import static com.winemall.order.sales.core.StoredSale.planned;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import com.winemall.order.orders.core.Order;
-import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.OrderOrigin;
-import org.junit.jupiter.api.Test;
 import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-import static com.winemall.order.sales.core.SaleKind.RELEASE;
-import static com.winemall.order.sales.core.StoredSale.NOON;
-import static com.winemall.order.sales.core.StoredSale.END;
-import static com.winemall.order.sales.core.StoredSale.PRICE;
-import static com.winemall.order.sales.core.StoredSale.ID;
-import static com.winemall.order.sales.core.StoredSale.WINE;
-import static com.winemall.order.sales.core.StoredSale.KIM;
-import static com.winemall.order.sales.core.StoredSale.LEE;
-import static com.winemall.order.sales.core.StoredSale.STAFF;
-import static com.winemall.order.sales.core.StoredSale.plan;
-import static com.winemall.order.sales.core.StoredSale.planned;
-import static com.winemall.order.sales.core.StoredSale.open;
-import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
-import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
-import com.winemall.contracts.product.AllotmentCommand.AllotStock;
-import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import org.junit.jupiter.api.Test;
 
 /// What only releases do.
 class PoolRulesTest {
@@ -46,7 +42,20 @@ class PoolRulesTest {
     @Test
     void a_wider_lottery_needs_the_units_earlier_and_is_not_cut_short() {
         var safeguards = new Safeguards(Duration.ofSeconds(61), null, null, null);
-        var wide = new SalePlan("Noon", WINE, 5, PRICE, NOON, END, 1, false, null, List.of(), null, safeguards);
+        var wide =
+                new SalePlan(
+                        "Noon",
+                        WINE,
+                        5,
+                        PRICE,
+                        NOON,
+                        END,
+                        1,
+                        false,
+                        null,
+                        List.of(),
+                        null,
+                        safeguards);
         var stored = planned(RELEASE).then(it -> it.replan(wide)).earmarked(5);
 
         assertThat(stored.sale.dueAt()).isEqualTo(NOON.minusSeconds(65));
@@ -69,8 +78,10 @@ class PoolRulesTest {
         assertThat(stored.change(LockedSale::open)).isEmpty();
         stored.isPoolPaused = true;
         assertThat(stored.change(LockedSale::open)).isPresent();
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.StillOpen());
-        assertThat(stored.then(LockedSale::close).<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.StillOpen());
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+                .contains(new Refusal.StillOpen());
+        assertThat(stored.then(LockedSale::close).<Optional<Refusal>>change(it -> it.delete(STAFF)))
+                .contains(new Refusal.StillOpen());
     }
 
     @Test
@@ -90,7 +101,10 @@ class PoolRulesTest {
         var stored = open(RELEASE);
         stored.isPoolClosed = true;
 
-        assertThat(stored.<Optional<Refusal>>change(it -> it.replan(plan(5).between(NOON, END.plusSeconds(60))))).isPresent();
+        assertThat(
+                        stored.<Optional<Refusal>>change(
+                                it -> it.replan(plan(5).between(NOON, END.plusSeconds(60)))))
+                .isPresent();
         assertThat(stored.sale.plan().endsAt()).isEqualTo(END);
     }
 
@@ -103,9 +117,11 @@ class PoolRulesTest {
         assertThat(stored.pool).endsWith("closed");
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.CLOSING);
         assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
-        assertThat(stored.then(LockedSale::admissionsStored).whenDue().sale.status()).isEqualTo(SaleStatus.SETTLED);
+        assertThat(stored.then(LockedSale::admissionsStored).whenDue().sale.status())
+                .isEqualTo(SaleStatus.SETTLED);
         stored.hasUndecidedOrders = false;
-        assertThat(stored.whenDue().then(LockedSale::admissionsStored).sale.status()).isEqualTo(SaleStatus.RETURNING);
+        assertThat(stored.whenDue().then(LockedSale::admissionsStored).sale.status())
+                .isEqualTo(SaleStatus.RETURNING);
     }
 
     @Test
@@ -118,7 +134,8 @@ class PoolRulesTest {
 
         assertThat(stored.cancellable).isEmpty();
         assertThat(stored.notices).isEmpty();
-        assertThat(stored.sale.cancellation()).isEqualTo(new SaleCancellation("Corked.", NOON, null, 0, NOON.plusSeconds(1)));
+        assertThat(stored.sale.cancellation())
+                .isEqualTo(new SaleCancellation("Corked.", NOON, null, 0, NOON.plusSeconds(1)));
     }
 
     @Test
@@ -130,7 +147,9 @@ class PoolRulesTest {
 
         stored.ended();
 
-        assertThat(stored.orders).extracting(Order::customerId, Order::units, Order::origin).containsExactly(tuple(KIM, 3, OrderOrigin.WISH), tuple(LEE, 1, OrderOrigin.WISH));
+        assertThat(stored.orders)
+                .extracting(Order::customerId, Order::units, Order::origin)
+                .containsExactly(tuple(KIM, 3, OrderOrigin.WISH), tuple(LEE, 1, OrderOrigin.WISH));
         assertThat(stored.decidedWishes).extracting(Wish::granted).containsExactly(3, 1);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.SETTLED);
         assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);

@@ -1,39 +1,40 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.product.AllotmentCommand;
-import com.winemall.contracts.reply.AllotmentReply;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
 import com.winemall.contracts.CustomerId;
-import java.time.Duration;
 import com.winemall.contracts.EventId;
-import java.util.function.Function;
-import java.util.HashMap;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.product.AllotmentCommand;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderTimes;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import com.winemall.order.orders.core.Order;
-import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.OrderTimes;
-import java.util.function.Predicate;
-import com.winemall.contracts.ProductId;
-import com.winemall.contracts.order.QueueEvent;
 import java.util.Set;
-import java.util.UUID;
 import java.util.TreeMap;
-import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
-import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
-import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
-import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
-import com.winemall.contracts.product.AllotmentCommand.AllotStock;
-import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A sale and its records in memory. Each call is one transaction, as with `SaleChanges`.
 final class StoredSale implements SaleRecords, ReleasePools {
@@ -48,8 +49,15 @@ final class StoredSale implements SaleRecords, ReleasePools {
     static final String STAFF = "merchant";
 
     private static final Duration A_WHILE = Duration.ofSeconds(5);
-    private static final SaleTimes TIMES = new SaleTimes(A_WHILE, Duration.ofSeconds(30), A_WHILE, Duration.ofSeconds(8), Duration.ofSeconds(1));
-    private static final OrderTimes ORDER_TIMES = new OrderTimes(A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE);
+    private static final SaleTimes TIMES =
+            new SaleTimes(
+                    A_WHILE,
+                    Duration.ofSeconds(30),
+                    A_WHILE,
+                    Duration.ofSeconds(8),
+                    Duration.ofSeconds(1));
+    private static final OrderTimes ORDER_TIMES =
+            new OrderTimes(A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE);
 
     Sale sale;
     Instant now = NOON.minus(Duration.ofDays(1));
@@ -93,7 +101,19 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     static SalePlan plan(int quantity, Tier... tiers) {
-        return new SalePlan("Noon", WINE, quantity, PRICE, NOON, END, 1, false, null, List.of(tiers), null, Safeguards.NONE);
+        return new SalePlan(
+                "Noon",
+                WINE,
+                quantity,
+                PRICE,
+                NOON,
+                END,
+                1,
+                false,
+                null,
+                List.of(tiers),
+                null,
+                Safeguards.NONE);
     }
 
     StoredSale at(Instant time) {
@@ -107,8 +127,13 @@ final class StoredSale implements SaleRecords, ReleasePools {
         return at(due.isAfter(now) ? due : now).tick();
     }
 
+    /// Lets the timer handle the sale if something is due.
     StoredSale tick() {
-        return then(LockedSale::handleDue);
+        var cancellation = sale.cancellation();
+        boolean isDue =
+                Stream.of(sale.dueAt(), cancellation == null ? null : cancellation.dueAt())
+                        .anyMatch(it -> it != null && !it.isAfter(now));
+        return isDue ? then(LockedSale::handleDue) : this;
     }
 
     StoredSale earmarked(int units) {
@@ -137,7 +162,11 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     <C extends AllotmentCommand> C last(Class<C> type) {
-        return commands.reversed().stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+        return commands.reversed().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Closes the sale; the pool of a release reports at once that its admissions are stored.
@@ -173,7 +202,18 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     private SaleContext context() {
-        return new SaleContext(now, UUID::randomUUID, TIMES, ORDER_TIMES, this, wanted -> wanted.stream().collect(Collectors.toMap(Order::id, it -> Math.min(it.units(), unitsAllowed))));
+        return new SaleContext(
+                now,
+                UUID::randomUUID,
+                TIMES,
+                ORDER_TIMES,
+                this,
+                wanted ->
+                        wanted.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                Order::id,
+                                                it -> Math.min(it.units(), unitsAllowed))));
     }
 
     private void store(SaleEffects effects) {
@@ -201,11 +241,21 @@ final class StoredSale implements SaleRecords, ReleasePools {
     private Holdings holdings(Predicate<CustomerId> which) {
         List<Draw> draws = new ArrayList<>();
         for (var entry : log) {
-            if (entry.orderId() != null && entry.customerId() != null && which.test(entry.customerId())) {
-                draws.add(new Draw(entry.action(), entry.customerId(), entry.orderId(), entry.quantity(), entry.requestKey(), states.getOrDefault(entry.orderId(), Draw.State.UNPAID)));
+            if (entry.orderId() != null
+                    && entry.customerId() != null
+                    && which.test(entry.customerId())) {
+                draws.add(
+                        new Draw(
+                                entry.action(),
+                                entry.customerId(),
+                                entry.orderId(),
+                                entry.quantity(),
+                                entry.requestKey(),
+                                states.getOrDefault(entry.orderId(), Draw.State.UNPAID)));
             }
         }
-        return new Holdings(shares.values().stream().filter(it -> which.test(it.customerId())).toList(), draws);
+        return new Holdings(
+                shares.values().stream().filter(it -> which.test(it.customerId())).toList(), draws);
     }
 
     @Override
@@ -215,7 +265,10 @@ final class StoredSale implements SaleRecords, ReleasePools {
 
     @Override
     public List<CustomerId> participants(@Nullable UUID after, int max) {
-        return participants.stream().filter(it -> after == null || it.value().compareTo(after) > 0).limit(max).toList();
+        return participants.stream()
+                .filter(it -> after == null || it.value().compareTo(after) > 0)
+                .limit(max)
+                .toList();
     }
 
     @Override

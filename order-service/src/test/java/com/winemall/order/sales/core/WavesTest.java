@@ -1,25 +1,22 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.tokens.Grade;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static com.winemall.order.sales.core.StoredSale.NOON;
-import static com.winemall.order.sales.core.StoredSale.END;
-import static com.winemall.order.sales.core.StoredSale.PRICE;
 import static com.winemall.order.sales.core.StoredSale.ID;
-import static com.winemall.order.sales.core.StoredSale.WINE;
-import static com.winemall.order.sales.core.StoredSale.KIM;
-import static com.winemall.order.sales.core.StoredSale.LEE;
-import static com.winemall.order.sales.core.StoredSale.STAFF;
+import static com.winemall.order.sales.core.StoredSale.NOON;
 import static com.winemall.order.sales.core.StoredSale.plan;
 import static com.winemall.order.sales.core.StoredSale.planned;
-import static com.winemall.order.sales.core.StoredSale.open;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.tokens.Grade;
+import org.junit.jupiter.api.Test;
 
 class WavesTest {
 
     @Test
     void a_customer_in_two_tiers_has_the_earlier_opening_and_the_higher_limit() {
-        var release = inTiers(new Tier(Grade.VIP, NOON, 4, 2), new Tier(null, NOON.plusSeconds(600), null, 1));
+        var release =
+                inTiers(
+                        new Tier(Grade.VIP, NOON, 4, 2),
+                        new Tier(null, NOON.plusSeconds(600), null, 1));
 
         assertThat(release.waves().opensTo(Grade.VIP)).isEqualTo(NOON);
         assertThat(release.waves().opensTo(Grade.STANDARD)).isEqualTo(NOON.plusSeconds(600));
@@ -43,11 +40,15 @@ class WavesTest {
         assertThat(inTiers().waves().of(Grade.VIP)).isNull();
     }
 
-
     @Test
     void an_early_opening_is_for_the_first_tier_only() {
         var stored = planned(SaleKind.RELEASE);
-        stored.change(it -> it.replan(plan(10, new Tier(Grade.VIP, NOON, 4, 2), new Tier(null, NOON.plusSeconds(600), null, 1))));
+        stored.change(it ->
+                it.replan(
+                        plan(
+                                10,
+                                new Tier(Grade.VIP, NOON, 4, 2),
+                                new Tier(null, NOON.plusSeconds(600), null, 1))));
 
         var waves = stored.then(LockedSale::open).sale.waves();
 
