@@ -1504,7 +1504,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the progress of calling a release off
+      summary: Get the progress of calling a sale event off
       tags:
       - CallOff
     post:
@@ -1531,7 +1531,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Call a release off, and refund its orders"
+      summary: "Call a sale event off, and refund its orders"
       tags:
       - CallOff
   /api/events/{id}/close:

@@ -54,8 +54,8 @@ select id, 'ALLOCATION', name, product_id, quantity, price, starts_at, starts_at
        false, payment_seconds, leftover, release_id,
        case status when 'SHORT' then 'SCHEDULED' when 'SCHEDULED' then 'OPEN'
                    when 'GRANTING' then 'SETTLED' else status end,
-       requests, grows_to, case status when 'SHORT' then available end, opened_at, reminded, logged,
-       due_at,
+       requests, grows_to, case when status in ('SHORT', 'ALLOTTING') then available end,
+       opened_at, reminded, logged, due_at,
        coalesce((select min(at) from allocation_log where allocation_id = allocation.id), now()),
        deleted_at
 from allocation;

@@ -62,11 +62,16 @@ public class RunSaleHandler {
     ///
     /// @param change makes the new plan from the locked sale; if it throws, nothing changes
     public Optional<Outcome> replan(EventId id, Function<Sale, SalePlan> change) {
-        return command(id, "sale changed", locked -> locked.replan(change.apply(locked.current())))
+        return command(id, "sale changed", replanning(change))
                 .map(outcome ->
                         outcome instanceof Outcome.Done(var sale)
                                 ? onceAnswered(sale, change)
                                 : outcome);
+    }
+
+    /// A sale that is over refuses each change because of its status, even one that is invalid, too.
+    private static Function<LockedSale, Optional<Refusal>> replanning(Function<Sale, SalePlan> change) {
+        return locked -> locked.replan(locked.isOver() ? locked.current().plan() : change.apply(locked.current()));
     }
 
     /// A change that asks for more units is applied again when they have come.
@@ -83,8 +88,7 @@ public class RunSaleHandler {
         if (sale.plan().quantity() >= wanted || sale.status().isOver()) {
             return command(
                             sale.id(),
-                            "sale grown",
-                            locked -> locked.replan(change.apply(locked.current())))
+                            "sale grown", replanning(change))
                     .orElseThrow();
         }
         return withoutUnits(sale);
@@ -117,8 +121,7 @@ public class RunSaleHandler {
 
     private static Outcome withoutUnits(Sale sale) {
         var available = sale.available();
-        return available == null
-                ? new Outcome.NoAnswer(sale)
+        return available == null || sale.awaitsUnits() ? new Outcome.NoAnswer(sale)
                 : new Outcome.NotEnoughStock(sale, available);
     }
 

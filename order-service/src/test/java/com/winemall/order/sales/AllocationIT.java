@@ -148,6 +148,29 @@ class AllocationIT {
     }
 
     @Test
+    void staff_wait_for_a_customer_who_is_taking_a_share(@Autowired SaleChanges changes) {
+        plan(4, "");
+        list(kim, 2);
+        var isWaiting = jdbc.sql("select exists (select from pg_locks where classid = 151 and not granted)");
+
+        var closing = changes.changeShare(id, kim.id(), _ -> {
+            var request = CompletableFuture.supplyAsync(() -> merchant.command(id, "close"));
+            await().until(() -> isWaiting.query(Boolean.class).single());
+            return request;
+        });
+
+        assertThat(closing.orElseThrow().join().text("status")).isEqualTo("CLOSED");
+    }
+
+    @Test
+    void a_sale_that_has_ended_refuses_a_change_because_of_its_status() {
+        plan(4, "");
+        merchant.command(id, "close").expect(200);
+
+        assertThat(merchant.change(id, "{\"name\":\"Later\"}").code()).isEqualTo("WRONG_STATUS");
+    }
+
+    @Test
     @Tag("nightly")
     void five_thousand_customers_take_their_shares_at_once() {
         warehouse.has(merchant.wine, 5_000);

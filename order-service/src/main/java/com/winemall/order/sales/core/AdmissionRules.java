@@ -43,8 +43,11 @@ sealed interface AdmissionRules permits PoolRules, ListRules {
     /// Returns whether the ended sale has to keep its units because of its orders.
     boolean awaitsOrders();
 
-    /// Returns the units that are promised to no customer.
-    int free();
+    /// Returns the units that could be kept for staff or transferred. The rest of a release always
+/// goes back to the stock.
+default int free() {
+return 0;
+}
 
     /// product-service has taken the rest back.
     default void returned(int units) {}

@@ -176,7 +176,11 @@ public final class LockedSale {
         if (records.isTransferTarget()) {
             return Optional.of(new Refusal.IsTransferTarget());
         }
-        var refusal = admission.withdraw(staff);
+        if (cancellation != null && !cancellation.isFinished()) {
+// Its customers have yet to be told.
+return Optional.of(new Refusal.StillOpen());
+}
+var refusal = admission.withdraw(staff);
         if (refusal.isEmpty()) {
             deletedAt = now;
             if (!hasReturnedUnits()) {
@@ -190,8 +194,11 @@ public final class LockedSale {
     /// Chooses where the units go that neither admissions nor wishes have taken.
     public Optional<Refusal> choose(Leftover next) {
         if (hasReturnedUnits()) {
-            return Refusal.wrongStatus("The rest has left the sale");
-        }
+return Refusal.wrongStatus("The rest has left the sale");
+}
+if (cancellation != null) {
+return Refusal.wrongStatus("The sale was called off, so its rest goes back to the stock");
+}
         leftover = next;
         reconsiderKeptUnits();
         return Optional.empty();
@@ -292,13 +299,13 @@ public final class LockedSale {
     /// A release cannot take the rest of an allocation while it is getting its own units, or after
     /// its end.
     private void handOutRest() {
-        boolean isBusy = cancellation == null ? wishes.grant() : !cancellation.isFinished();
+        boolean isGranting = cancellation == null && wishes.grant();
         var transferTo = leftover.releaseId();
         var target =
                 transferTo == null || admission.free() == 0 ? null : records.statusOf(transferTo);
         boolean isForStaff =
                 leftover.to() == Leftover.Destination.STAFF || (target != null && target.isOver());
-        if (isBusy || admission.awaitsOrders() || target == SaleStatus.ALLOTTING) {
+        if (isGranting || admission.awaitsOrders() || target == SaleStatus.ALLOTTING) {
             status = SaleStatus.SETTLED;
             dueAt = now.plus(times.returnInterval());
         } else if (isForStaff && admission.free() > 0) {
@@ -402,7 +409,8 @@ public final class LockedSale {
     private void allotted(long price) {
         plan = plan.pricedAt(price);
         status = SaleStatus.OPEN;
-        admission.allotted();
+available = null;
+admission.allotted();
         keepOpen();
     }
 
@@ -445,7 +453,7 @@ public final class LockedSale {
 
     private void allot() {
         status = SaleStatus.ALLOTTING;
-        newRequest();
+requests++;
         ask(allotStock());
     }
 
@@ -504,7 +512,7 @@ public final class LockedSale {
     }
 
     /// Returns whether the sale was closed or its end has passed, even if the timer is late.
-    boolean isOver() {
+    public boolean isOver() {
         return status.isOver() || !now.isBefore(plan.endsAt());
     }
 

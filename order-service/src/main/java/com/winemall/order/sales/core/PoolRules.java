@@ -98,10 +98,7 @@ final class PoolRules implements AdmissionRules {
         return sale.records.hasUndecidedOrders();
     }
 
-    @Override
-    public int free() {
-        return sale.records.unitsLeft().free();
-    }
+    
 
     /// Redis may have admissions that the database does not know yet.
     @Override

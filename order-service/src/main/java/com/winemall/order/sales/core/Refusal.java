@@ -38,7 +38,7 @@ public sealed interface Refusal {
     /// A customer was queued or had an order, even if it has ended since.
     record HasCustomers() implements Refusal {}
 
-    /// The release may be admitting customers.
+    /// A release may be admitting customers, or a cancellation has yet to tell them.
     record StillOpen() implements Refusal {}
 
     /// An allocation is going to transfer its rest to this release.

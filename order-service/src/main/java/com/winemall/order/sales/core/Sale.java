@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param opensAt the actual start, which an operator may bring forward
 /// @param requests how often it has asked product-service for units; part of each command's id
 /// @param growsTo the larger quantity that it has asked for, until product-service has answered
-/// @param available the units that product-service has for it. Absent while a request is
-///   unanswered, and when the last request for an allotment was granted
+/// @param available the units that product-service had for it at its last answer. It is absent until
+///   a new plan is answered, and once the units are allotted
 /// @param dueAt when [LockedSale#handleDue] has something to do next
 /// @param deletedAt absent unless it was planned by mistake, and is hidden (ADR 50)
 public record Sale(
@@ -56,7 +56,7 @@ public record Sale(
 
     /// Returns how many units it still needs to open, or 0 if that is not known.
     public int missing() {
-        return available == null || status != SaleStatus.SCHEDULED
+        return available == null || status.compareTo(SaleStatus.ALLOTTING) > 0
                 ? 0
                 : Math.max(0, plan.quantity() - available);
     }

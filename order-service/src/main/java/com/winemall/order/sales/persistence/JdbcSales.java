@@ -116,7 +116,10 @@ class JdbcSales implements Sales {
 
     private static final String SELECT = "select " + TABLE.names() + " from sale ";
 
-    private final JdbcClient jdbc;
+    /// The first key of the advisory locks on the lists of allocations.
+private static final int LIST_LOCKS = 151;
+
+private final JdbcClient jdbc;
     private final JdbcAllocations allocations;
     private final JdbcWishes wishes;
 
@@ -144,15 +147,12 @@ class JdbcSales implements Sales {
 
     @Override
     public List<Sale> lock(Set<EventId> ids) {
-        return jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update")
-                .param("ids", texts(ids, EventId::value))
-                .query(JdbcSales::sale)
-                .list();
+        return excludingShares(jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update").param("ids", texts(ids, EventId::value)).query(JdbcSales::sale).list());
     }
 
     @Override
     public List<Sale> lockDue(Instant now, int max) {
-        return jdbc.sql(
+var due = jdbc.sql(
                         SELECT
                                 + """
                                 where least(due_at, cancellation_due_at) <= :now
@@ -161,20 +161,27 @@ class JdbcSales implements Sales {
                                 for no key update skip locked
                                 """)
                 .param("now", utc(now))
-                .param("max", max)
-                .query(JdbcSales::sale)
-                .list();
+                .param("max", max).query(JdbcSales::sale).list();
+        return excludingShares(due);
+    }
+
+    /// Waits for the customers who are changing their shares of these sales, and keeps further ones
+    /// waiting. An advisory lock does this, because its queue is fair: a row that is locked `for
+    /// share` again and again would keep staff and the timer out for ever.
+    private List<Sale> excludingShares(List<Sale> locked) {
+        locked.stream().filter(sale -> !sale.isRelease()).forEach(sale -> lockList("pg_advisory_xact_lock", sale.id()));
+        return locked;
+    }
+
+    private void lockList(String function, EventId id) {
+        jdbc.sql("select %s(:space, :id)".formatted(function)).param("space", LIST_LOCKS).param("id", id.value().hashCode()).query((_, _) -> true).list();
     }
 
     @Override
     public Optional<Sale> lockShare(EventId id, CustomerId customer) {
-        var sale =
-                jdbc.sql(SELECT + "where id = :id for share")
-                        .param("id", id.value())
-                        .query(JdbcSales::sale)
-                        .optional();
-        allocations.lockShare(id, customer);
-        return sale;
+        lockList("pg_advisory_xact_lock_shared", id);
+allocations.lockShare(id, customer);
+return find(id);
     }
 
     @Override

@@ -240,17 +240,29 @@ class ListRulesTest {
 
     @Test
     void a_cancelled_allocation_grants_and_gives_nothing_and_its_rest_goes_on_sale() {
-        stored.then(it -> it.choose(FOR_STAFF)).list(Map.of(KIM, 1));
-        wish(KIM, 2);
+        stored.then(it -> it.choose(FOR_STAFF)).list(Map.of(KIM, 1, LEE, 1));
+wish(KIM, 2);
+take(LEE, 1);
 
         stored.then(it -> it.cancel("Corked."));
 
         assertThat(take(KIM, 1)).isInstanceOf(Placing.Refused.class);
         assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF)))
                 .isInstanceOf(Placing.Refused.class);
-        assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
-        assertThat(stored.orders).isEmpty();
+        assertThat(stored.<Optional<Refusal>>change(it -> it.choose(FOR_STAFF))).isPresent();
+stored.states.put(stored.orders.getFirst().id(), Draw.State.ENDED);
+assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
+assertThat(stored.orders).hasSize(1);
         assertThat(stored.notices).doesNotHaveAnyElementsOfTypes(WishNotGranted.class);
+    }
+
+    @Test
+    void a_cancelled_allocation_is_deleted_only_after_its_customers_were_told() {
+        stored.list(Map.of(KIM, 1));
+        stored.then(it -> it.cancel("Corked."));
+
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.StillOpen());
+        assertThat(stored.tick().<Optional<Refusal>>change(it -> it.delete(STAFF))).isEmpty();
     }
 
     private Placing take(CustomerId customer, int quantity) {
