@@ -79,7 +79,7 @@ public class OrderApplication {
                     .hasRole("SUPPORT");
             // The provider has no token; it signs its requests.
             requests.requestMatchers("/api/payments/notifications").permitAll();
-            // For the gateway, which sends the token of each customer that it speaks for.
+            // The gateway calls these paths, and sends each customer's token inside the message.
             requests.requestMatchers("/batches/entries", "/live-feed").permitAll();
             requests.requestMatchers("/api/withdrawals", "/api/withdrawals/*/receipt")
                     .hasAnyRole("CELLAR", "SUPPORT");

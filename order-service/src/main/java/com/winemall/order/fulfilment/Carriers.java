@@ -13,7 +13,7 @@ import org.springframework.web.util.UriUtils;
 
 /// The carriers whose parcels get a link to their tracking page.
 ///
-/// @param carriers by any key; `application.yaml` has some
+/// @param carriers the carriers under arbitrary keys; `application.yaml` configures some
 @ConfigurationProperties("winemall.tracking")
 record Carriers(@DefaultValue Map<String, Carrier> carriers) {
 
@@ -58,7 +58,8 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
             return names.stream().anyMatch(it -> joined(it).equalsIgnoreCase(joined(name)));
         }
 
-        /// Labels print numbers in groups; tracking pages take them joined.
+        /// Returns the link to the tracking page. Labels print numbers in groups, but tracking
+        /// pages expect them without spaces and hyphens.
         String link(String number) {
             return url.replace(NUMBER, UriUtils.encode(joined(number), UTF_8));
         }

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/// Finds orders by the code that a customer shows in the store. Each member of staff can look up a
-/// limited number of codes on each instance: trying all of them would reveal the code of an order
-/// whose customer has not come.
+/// Finds orders by the code that a customer shows in the store. Each member of staff can look up
+/// only a limited number of codes on each instance. Otherwise they could try all codes, and find
+/// that of an order whose customer has not come.
 @Component
 class FindReadyOrdersHandler {
 

@@ -44,7 +44,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// How orders reach their customers: what they can choose, and what staff do.
+/// The HTTP API of delivery and pick-up: the customers' choices, and the steps that staff record.
 @RestController
 class FulfilmentController {
 
@@ -70,7 +70,7 @@ class FulfilmentController {
         this.law = law;
     }
 
-    /// Empty if orders cannot be collected.
+    /// Returns an empty list if the shop offers no pick-up.
     @Operation(summary = "List the stores in which orders can be collected")
     @GetMapping("/api/stores")
     List<Store> stores() {
@@ -121,7 +121,8 @@ class FulfilmentController {
         return OrderView.of(order, caller);
     }
 
-    /// The answer has the address for the label: it does not change any more.
+    /// The answer has the address for the label. The address cannot change while the order is
+    /// packed.
     @Operation(summary = "Mark an order as packed")
     @PostMapping("/api/orders/{id}/packing")
     OrderView pack(@PathVariable UUID id) {
@@ -160,7 +161,7 @@ class FulfilmentController {
     OrderView ready(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
         var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
-        // Guessing is limited by Pickup.
+        // Six digits are enough, because Pickup limits the number of wrong guesses.
         var code = "%06d".formatted(random.nextInt(1_000_000));
         return byStaff(id, it -> it.ready(store, code));
     }
@@ -171,12 +172,12 @@ class FulfilmentController {
         return byStaff(id, it -> it.collect(digitsOf(body.code()), caller.id(), caller.name()));
     }
 
-    /// Of a code as people write it down: `123 456`.
+    /// Removes spaces and hyphens from a code, because people write it down as `123 456`.
     private static String digitsOf(String code) {
         return code.replaceAll("[\\s-]", "");
     }
 
-    /// Repeated with other details, it corrects them, or adds parcels.
+    /// A second request with other details corrects the shipment, or adds parcels.
     @Operation(summary = "Record or correct the shipment of an order")
     @PostMapping("/api/orders/{id}/shipment")
     OrderView ship(@PathVariable UUID id, @Valid @RequestBody NewShipment body) {

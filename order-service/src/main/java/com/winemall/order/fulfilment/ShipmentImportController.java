@@ -43,9 +43,9 @@ class ShipmentImportController {
         this.carriers = carriers;
     }
 
-    /// The same file again changes nothing.
+    /// Importing the same file again changes nothing.
     ///
-    /// @param carrier of rows that name none
+    /// @param carrier used for rows that name no carrier
     @Operation(summary = "Import a carrier's file of tracking numbers")
     @PostMapping(
             path = "/api/shipments/imports",
@@ -120,8 +120,8 @@ class ShipmentImportController {
                 .toList();
     }
 
-    /// A file adds parcels, but neither replaces one nor undoes a withdrawal: it may be
-    /// yesterday's.
+    /// A file can add parcels, but it never replaces a parcel or restores a withdrawn shipment,
+    /// because the file may be an old one.
     private static Result ship(LockedOrder locked, Order.Shipment shipment) {
         var before = locked.order().shipment();
         if (before != null && before.trackingNumbers().containsAll(shipment.trackingNumbers())) {
@@ -155,7 +155,7 @@ class ShipmentImportController {
 
     private record Consignment(OrderId orderId, String carrier) {}
 
-    /// @param shipped orders, each of which gets a mail
+    /// @param shipped the number of orders that were shipped; the customer of each gets a mail
     record ImportedShipments(long shipped, List<ImportedParcel> rows) {}
 
     /// @param order as the file has it
@@ -181,7 +181,7 @@ class ShipmentImportController {
         SHIPPED,
         UNCHANGED,
         UNKNOWN_ORDER,
-        /// Two orders have this number; the row needs the id.
+        /// Several orders have this short number, so the row needs the order's full id.
         AMBIGUOUS_ORDER,
         NO_NUMBER,
         DAMAGED_NUMBER,

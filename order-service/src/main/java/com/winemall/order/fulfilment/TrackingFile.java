@@ -12,7 +12,8 @@ final class TrackingFile {
 
     static final int ROWS_MAX = 2_000;
 
-    /// Carriers have order numbers of their own, so the customer's comes first.
+    /// The titles of the order column, in order of preference. Carriers have order numbers of their
+    /// own, so the titles for the shop's number come first.
     private static final List<String> ORDER =
             List.of(
                     "고객주문번호",
@@ -30,17 +31,18 @@ final class TrackingFile {
 
     private static final List<String> CARRIER = List.of("택배사", "택배사명", "carrier");
 
-    /// Not `6.81235E+11`, which is what Excel leaves of a long number.
+    /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
+    /// number into.
     private static final Pattern NUMBER = Pattern.compile("[\\p{Alnum} -]{1,100}");
 
     private TrackingFile() {}
 
-    /// @param carrier of rows that name none; may be empty
+    /// @param carrier used for rows that name no carrier; may be empty
     /// @throws ProblemException `INVALID_REQUEST` if the columns are missing, or there are too many
     ///   rows
     static List<Row> read(byte[] file, String carrier) {
         var rows = Sheets.read(file);
-        // A title may stand above it.
+        // The header is not always the first row, because a title may stand above it.
         var header =
                 rows.stream()
                         .filter(row ->
@@ -62,7 +64,8 @@ final class TrackingFile {
                                         first(row, orders, ""),
                                         joined(first(row, numbers, "")),
                                         first(row, carriers, carrier)))
-                        // Such as a row of sums.
+                        // Rows with neither an order nor a number, such as a row of totals, are
+                        // skipped.
                         .filter(row -> !row.order().isEmpty() || !row.trackingNumber().isEmpty())
                         .toList();
         if (parcels.size() > ROWS_MAX) {
@@ -87,12 +90,13 @@ final class TrackingFile {
                 .orElse(otherwise);
     }
 
-    /// Files print `6812-3456-7890` for what a scanner reads as digits.
+    /// Removes the separators from a number. Files print `6812-3456-7890`, while a scanner reads
+    /// only the digits.
     private static String joined(String number) {
         return number.matches("[\\d -]+") ? number.replaceAll("[ -]", "") : number;
     }
 
-    /// @param number as a spreadsheet shows it
+    /// @param number the row's number, as a spreadsheet shows it
     /// @param order its id or its number, as the file has it
     record Row(int number, String order, String trackingNumber, String carrier) {
 

@@ -1,5 +1,5 @@
-/// The way of a paid order to its customer and back: addresses, packing, carriers, pick-up and
-/// withdrawals.
+/// Gets a paid order to its customer, and takes wine back: addresses, packing, carriers, pick-up
+/// and withdrawals.
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders"})
 @NullMarked
 package com.winemall.order.fulfilment;

@@ -24,7 +24,7 @@ class CouponEventListener extends BatchListener<CouponEvent> {
         this.clock = clock;
     }
 
-    /// Skips old events: a replayed topic has many.
+    /// Skips old events, because a topic that is replayed would flood the pages with them.
     @Override
     protected void handle(List<CouponEvent> events) {
         var since = clock.instant().minus(Feeds.RECENT);

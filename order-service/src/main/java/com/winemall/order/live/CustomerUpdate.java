@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /// The state of an order, a coupon or a position in a queue, for the open pages of one customer.
 ///
-/// @param version grows with every change of the order, the campaign or the event
+/// @param version grows with every change of the order, the campaign or the release
 public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
 
     static CustomerUpdate of(Order order) {
@@ -31,7 +31,7 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
         return frame.id();
     }
 
-    /// A queued order has a frame for its position, too.
+    /// Returns the frames to send. A queued order gets a second frame with its position.
     List<Frame> frames() {
         boolean isQueuedOrder =
                 frame.type() == Kind.ORDER

@@ -84,7 +84,8 @@ final class Feed {
         notifyAll();
     }
 
-    /// Returns at once. The gateway connects again, and gets the current state.
+    /// Closes the feed without waiting for its thread. The gateway then reconnects, and gets the
+    /// current state.
     synchronized void close() {
         isClosed = true;
         waiting.clear();

@@ -18,11 +18,11 @@ import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry
 import org.springframework.web.socket.handler.TextWebSocketHandler;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The WebSocket on which a gateway gets its [Feed]. No route leads here from outside, and the
-/// gateway gets the changes of only those customers whose access tokens it shows.
+/// The WebSocket endpoint on which a gateway gets its [Feed]. It cannot be reached from outside,
+/// and the gateway gets the changes of only those customers whose access tokens it sends.
 ///
-/// A token that was verified here is cached, so the customer's entry to a release does not have to
-/// wait for that when the crowd clicks.
+/// A token that is verified here is cached. When a release opens and a crowd enters, the customer's
+/// entry then does not have to wait for the verification.
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocket
 class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
@@ -53,8 +53,8 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
         feeds.add(feed);
     }
 
-    /// If the keys cannot be fetched, the exception closes the connection, and the gateway
-    /// subscribes all its customers again.
+    /// If the keys for verifying tokens cannot be fetched, the exception closes the connection. The
+    /// gateway then reconnects, and subscribes all its customers again.
     @Override
     protected void handleTextMessage(WebSocketSession socket, TextMessage message) {
         var request = json.readValue(message.getPayload(), Request.class);

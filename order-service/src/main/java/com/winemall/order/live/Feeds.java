@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 @Component
 class Feeds implements OrderChangeListener, SmartLifecycle {
 
-    /// Changes in this period are part of what a page is sent when it connects.
+    /// When a page connects, it is also sent the changes of this recent period.
     static final Duration RECENT = Duration.ofMinutes(5);
 
     private final Set<Feed> open = new CopyOnWriteArraySet<>();
@@ -95,7 +95,8 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
         reader.start();
     }
 
-    /// The gateways connect to another instance before this one stops taking requests.
+    /// Closes the feeds, so that the gateways connect to another instance before this one stops
+    /// taking requests.
     @Override
     public void stop() {
         reader.stop();

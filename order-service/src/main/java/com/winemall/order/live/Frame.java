@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A message to a client: the current state of one thing.
 ///
-/// @param id of the order, the coupon campaign or the sale event
+/// @param id of the order, the coupon campaign or the release
 /// @param reason why an order ended
 /// @param position in the queue, from 1
 /// @param at time of the change
@@ -35,7 +35,7 @@ public record Frame(
     public enum Kind {
         @JsonProperty("order")
         ORDER,
-        /// A position in the queue for stock, a coupon or a sale event.
+        /// A position in the queue for stock, for a coupon or for a release.
         @JsonProperty("queue")
         QUEUE,
         @JsonProperty("coupon")

@@ -6,8 +6,8 @@ import java.util.Collection;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Sends updates to the instances that feed the customers' pages. A lost one is not repeated;
-/// clients get the current state when they connect.
+/// Sends updates to all instances, which forward them to the customers' open pages. A lost update
+/// is not repeated; clients get the current state when they connect.
 @Component
 public class LiveBroadcast implements NotificationListener {
 
@@ -22,7 +22,7 @@ public class LiveBroadcast implements NotificationListener {
         this.feeds = feeds;
     }
 
-    /// Takes effect with the commit of the transaction under way.
+    /// Sends the updates when the current transaction commits.
     public void announce(Collection<CustomerUpdate> updates) {
         notifications.send(CHANNEL, updates.stream().map(json::writeValueAsString).toList());
     }

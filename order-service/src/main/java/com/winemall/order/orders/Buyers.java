@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/// Answers what other modules ask about customers, as far as their orders tell it.
+/// Answers the questions of other modules about customers, from their orders.
 public interface Buyers {
 
     /// Returns those of the customers who have an order from before this time that is paid, and

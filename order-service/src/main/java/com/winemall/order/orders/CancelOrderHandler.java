@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Cancels an order that was not shipped, or asks the saga to while it is still deciding. Money
-/// that was paid is refunded.
+/// Cancels an order that was not shipped. If the saga is still deciding about the order, it asks
+/// the saga to cancel it. Money that was paid is refunded.
 @Component
 public class CancelOrderHandler {
 
@@ -30,11 +30,11 @@ public class CancelOrderHandler {
         this.times = times;
     }
 
-    /// Waits for a payment under way to end first.
+    /// Cancels the order. If a payment is under way, this first waits a few seconds for it to end.
     ///
     /// @param isAllowed whether the caller may cancel this order
-    /// @param wanted what the caller asks for by cancelling it
-    /// @return empty if there is no such order, or the caller may not
+    /// @param wanted creates the cancellation, with its reason and notes, for the locked order
+    /// @return empty if there is no such order, or the caller may not cancel it
     public Optional<Cancelled> handle(
             OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> wanted) {
         Function<LockedOrder, Cancelled> cancel = it -> it.cancel(wanted.apply(it.order()));

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Stored disputes, as far as they are read without the lock of their orders.
+/// Stored disputes. These queries do not lock the orders.
 public interface Disputes extends OrderTable<OrderDispute> {
 
     /// Returns the orders that have an open dispute.

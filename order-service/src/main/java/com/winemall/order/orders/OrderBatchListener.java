@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import com.winemall.order.orders.core.OrderBatch;
 
-/// Does what follows from a batch in other features, in the transaction that has stored it.
+/// Lets other features react to a batch, in the transaction that has stored it.
 public interface OrderBatchListener {
 
     void stored(OrderBatch batch);

@@ -70,7 +70,8 @@ public class OrderBatches {
         this.disputes = disputes;
         this.outbox = outbox;
         this.changes = changes;
-        // Looked up late, because listeners change orders, too.
+        // The listeners are looked up lazily, because some of them depend on this class to change
+        // orders.
         this.listeners = SingletonSupplier.of(() -> listeners.stream().toList());
         this.settings = settings;
         this.ids = ids;
@@ -87,7 +88,7 @@ public class OrderBatches {
     }
 
     /// @param isAllowed whether the caller may change this order
-    /// @return empty if there is no such order, or the caller may not
+    /// @return empty if there is no such order, or the caller may not change it
     public <R> Optional<R> change(
             OrderId id, Predicate<Order> isAllowed, Function<LockedOrder, R> rule) {
         return decide(
@@ -109,7 +110,7 @@ public class OrderBatches {
                 });
     }
 
-    /// Skips orders that another transaction has locked.
+    /// Handles the orders that are due. It skips orders that another transaction has locked.
     ///
     /// @return the orders that were due
     public List<Order> handleDue(int max) {
@@ -144,13 +145,15 @@ public class OrderBatches {
         refunds.store(batch.changedRefunds());
         disputes.store(batch.changedDisputes());
         outbox.add(messages(batch));
-        // Before the listeners' slower work: requests on this instance wait for it.
+        // This comes before the listeners' slower work, because requests on this instance are
+        // waiting for the announcement.
         changes.announce(batch.visiblyChangedOrders());
         listeners.get().forEach(listener -> listener.stored(batch));
         log(batch);
     }
 
-    /// A repeated message has the same id.
+    /// Creates the outgoing messages. Their ids are derived from the order, so a repeated message
+    /// has the same id.
     private static List<Outgoing> messages(OrderBatch batch) {
         List<Outgoing> messages = new ArrayList<>();
         for (var event : batch.events()) {

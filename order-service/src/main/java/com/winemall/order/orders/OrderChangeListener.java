@@ -4,8 +4,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Order;
 
-/// Learns of every change of an order by any instance. Changes may arrive twice and out of order;
-/// the version tells which is newer. Calls come one after the other.
+/// Is notified of every change of an order by any instance. Changes may arrive twice and out of
+/// order; the version tells which is newer. Calls come one after the other.
 public interface OrderChangeListener {
 
     /// This instance has changed and committed the order.

@@ -34,7 +34,7 @@ class OrderChanges implements NotificationListener {
         this.self = ids.next().toString();
     }
 
-    /// Takes effect with the commit of the transaction under way.
+    /// Announces the changed orders when the current transaction commits.
     void announce(Collection<Order> changed) {
         if (changed.isEmpty()) {
             return;

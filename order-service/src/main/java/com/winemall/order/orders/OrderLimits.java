@@ -21,8 +21,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
 import org.springframework.validation.annotation.Validated;
 
-/// Refuses orders of customers who hold much stock without paying, or have done so again and again,
-/// and reservations of more units of a product than one customer can be queued for.
+/// Refuses an order if its customer holds too much stock without paying, or has let too many orders
+/// end unpaid. It also refuses a reservation if the customer would be queued for too many units of
+/// one product.
 @Component
 class OrderLimits {
 
@@ -42,8 +43,8 @@ class OrderLimits {
         this.clock = clock;
     }
 
-    /// In the transaction that places the orders. Until it ends, other orders of these customers
-    /// wait.
+    /// Checks new orders against the limits. Call it in the transaction that places them; other
+    /// orders of these customers wait until that transaction ends.
     ///
     /// @return the refused orders
     Map<OrderId, Outcome> refuse(Collection<Order> placed) {
@@ -52,7 +53,8 @@ class OrderLimits {
         if (limited.isEmpty()) {
             return Map.of();
         }
-        // All at once: transactions that lock a few customers and then others could deadlock.
+        // All customers are locked at once, because transactions that lock them in several steps
+        // could deadlock.
         unpaidOrders.lock(limited);
         var reserved = new HashMap<>(unpaidOrders.reservedBy(reserving));
         Map<CustomerId, Unpaid> unpaid = new HashMap<>();
@@ -95,18 +97,19 @@ class OrderLimits {
         return order.whenOutOfStock() == WhenOutOfStock.RESERVE;
     }
 
-    /// @param unitsMax units of one product that a customer's queued orders can want in all
+    /// @param unitsMax the most units of one product that a customer's queued orders can ask for in
+    ///   total
     @Validated
     @ConfigurationProperties("winemall.reservations")
     record ReservationSettings(@DefaultValue("12") @Min(1) int unitsMax) {}
 
-    /// How much stock one customer can hold without paying. Orders of sale events do not count:
-    /// events have limits of their own.
+    /// How much stock one customer can hold without paying. Orders of limited sales do not count,
+    /// because sales have limits of their own.
     ///
     /// @param bottlesMax bottles in all unpaid orders of a customer; 0 for no limit
     /// @param lapsedOrdersMax orders that may end unpaid within `pause`; 0 for no limit
-    /// @param pause how long a customer who has reached that number cannot order, from the first of
-    ///   these orders on
+    /// @param pause how long a customer who has reached `lapsedOrdersMax` cannot order, counted
+    ///   from the end of the first of these orders
     @Validated
     @ConfigurationProperties("winemall.orders.unpaid")
     record UnpaidLimits(

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The orders of all customers, in the order in which they were stored. A reader that goes on after
-/// the last order it got sees each order once, while new ones are placed.
+/// The orders of all customers, in the order in which they were stored. A client that continues
+/// after the last order it received sees each order exactly once, even while new orders are placed.
 public interface OrderList {
 
     /// @param after the list starts behind this order; null for its start
@@ -20,17 +20,18 @@ public interface OrderList {
 
     long count(Search search);
 
-    /// The orders that wait in a store under this code: mostly one, but codes may be alike.
+    /// Returns the orders that wait in a store under this code. That is usually one order, but
+    /// codes are not unique.
     List<Order> readyUnder(String pickupCode);
 
-    /// The orders that each name means. Names of no order are left out.
+    /// Returns the orders that match each name. Names that match no order are left out.
     ///
     /// @param names ids, or their last eight characters, in lower case
     Map<String, List<OrderId>> named(Set<String> names);
 
     /// @param status null for all
     /// @param text the id of an order or its last eight characters, the id of a customer, a product
-    ///   or an event, a coupon code, a tracking number, or a part of a wine's name; null for all
+    ///   or a sale, a coupon code, a tracking number, or a part of a wine's name; null for all
     /// @param placed the days on which the orders were placed
     /// @param refunded see [Order#isRefunded]; null for all
     record Search(

@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Has [LockedOrder#handleDue] called for each order that is due.
+/// The timer that calls [LockedOrder#handleDue] for each order that is due.
 @Component
 class OrderTimer implements DueRows {
 

@@ -25,19 +25,22 @@ public class OrderWatchers implements OrderChangeListener {
         this.orders = orders;
     }
 
-    /// Watches for the saga's decision. Begin before the order is placed, to miss nothing.
+    /// Watches for the saga's decision. Call it before the order is placed, so that the decision
+    /// cannot be missed.
     public Watch watch(OrderId id) {
         return watch(id, order -> order.status() != OrderStatus.PENDING);
     }
 
-    /// Watches for a later version of the order that matches. Changes from before may still arrive.
+    /// Watches for a newer version of the order that matches the predicate. Older versions are
+    /// ignored, because their notifications may still arrive.
     ///
     /// @param now the order as it is
     public Watch watch(Order now, Predicate<Order> awaited) {
         return watch(now.id(), order -> order.version() > now.version() && awaited.test(order));
     }
 
-    /// Waits for a later version of the order that matches, which may be stored already.
+    /// Waits for a newer version of the order that matches the predicate. It returns at once if
+    /// such a version is already stored.
     public void await(Order now, Predicate<Order> awaited, Duration atMost) {
         try (var watch = watch(now, awaited)) {
             lookAt(now.id());

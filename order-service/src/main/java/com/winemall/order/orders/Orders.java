@@ -25,7 +25,8 @@ public interface Orders {
     /// Locks orders that are due, skipping those that another transaction has locked.
     List<Order> lockDue(Instant now, int max);
 
-    /// Locks the payments of locked orders: leases and references change without the order's lock.
+    /// Locks the payments of orders that are already locked. Payments need their own lock, because
+    /// their leases and references change without the order's lock.
     List<Payment> lockPayments(Set<OrderId> ids);
 
     /// Updates orders, and inserts or replaces payments.

@@ -3,8 +3,8 @@ package com.winemall.order.orders;
 import com.winemall.order.orders.core.Order;
 import org.jspecify.annotations.Nullable;
 
-/// Learns which mailbox belongs to the customer who pays an order. Only the customer's access token
-/// names it, so it is known only during the customer's own requests.
+/// Is told the mailbox of the customer who pays an order. Only the customer's access token contains
+/// the mailbox, so it is known only during the customer's own requests.
 public interface PayerListener {
 
     /// Is called outside a transaction, and possibly several times for one order.

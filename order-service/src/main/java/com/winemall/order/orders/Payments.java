@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Stored payments, as far as they are read and leased without their orders.
+/// Stored payments. These methods read and lease them without locking their orders.
 public interface Payments extends PaymentSteps.Attempts {
 
     /// Leases payments that are due, skipping those that another transaction has locked.
@@ -23,18 +23,18 @@ public interface Payments extends PaymentSteps.Attempts {
         return Optional.ofNullable(of(Set.of(order)).get(order));
     }
 
-    /// Payments with an amount that changed last in this time.
+    /// Returns the payments whose last change was in this period, except those of free orders.
     ///
     /// @param until exclusive
     Map<OrderId, Payment> changed(Instant from, Instant until);
 
-    /// Asks the provider now, instead of after the delay that follows a failure.
+    /// Makes a payment due now if it is waiting for a retry after a failed call.
     void askNow(OrderId order, Instant now);
 
     /// Payments that the provider has to be called for, counted by status.
     List<UnderWay> underWay();
 
     /// @param unanswered those whose last call had no answer
-    /// @param oldest when the first of them last changed
+    /// @param oldest the earliest time at which one of them last changed
     record UnderWay(PaymentStatus status, long payments, long unanswered, Instant oldest) {}
 }

@@ -30,7 +30,8 @@ public class PlaceOrderHandler implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
 
-    /// Long enough for polls of this size, so that all services handle orders in batches.
+    /// A batch waits this long for more orders. Kafka polls then contain many orders, so that all
+    /// services can handle them in batches.
     private static final Duration LINGER = Duration.ofMillis(20);
 
     private static final int QUEUE_MAX = 5_000;
@@ -79,7 +80,8 @@ public class PlaceOrderHandler implements CommitOwner {
         }
     }
 
-    /// An order that was placed before the shop closed still gets its answer.
+    /// Refuses a new order during a holiday. A repeated request for an order from before the
+    /// holiday still gets its stored answer.
     private Outcome whileClosed(@Nullable StoredAnswer answer, Holiday holiday) {
         return Optional.ofNullable(answer)
                 .flatMap(it -> answers.find(it.key()))
@@ -139,8 +141,8 @@ public class PlaceOrderHandler implements CommitOwner {
         return new Outcome.Placed(order);
     }
 
-    /// The most units that this order could have within its customer's limit of unpaid orders, for
-    /// each of the orders. Until the transaction ends, other orders of these customers wait.
+    /// Returns, for each order, the most units that it could have within its customer's limit of
+    /// unpaid orders. Other orders of these customers wait until the transaction ends.
     public Map<OrderId, Integer> unitsAllowed(Collection<Order> orders) {
         var refused = limits.refuse(orders);
         return orders.stream()

@@ -2,10 +2,11 @@ package com.winemall.order.orders;
 
 import java.util.List;
 
-/// Where an address needs a post code.
+/// Tells in which countries an address needs a post code.
 public final class PostalCodes {
 
-    /// The countries whose addresses have none in Google's address metadata (libaddressinput).
+    /// The countries that have no post codes, according to Google's address metadata
+    /// (libaddressinput).
     public static final List<String> NONE =
             List.of(
                     """

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Stored refunds, as far as they are read and leased without the lock of their orders.
+/// Stored refunds. These methods read and lease them without locking their orders.
 public interface Refunds extends OrderTable<Refund> {
 
     Optional<Refund> find(UUID id);
 
-    /// Makes the refunds of an order due that the provider may have news about.
+    /// Makes an order's refunds due now, if the provider may have news about them.
     void lookNow(OrderId order, Instant now);
 
     /// Leases refunds that are due, skipping those that another transaction has locked.
@@ -30,6 +30,6 @@ public interface Refunds extends OrderTable<Refund> {
     /// Counts the open refunds by their state.
     List<Waiting> waiting();
 
-    /// @param oldest when the first of them got this state
+    /// @param oldest the earliest time at which one of them got this state
     record Waiting(RefundState state, long refunds, Instant oldest) {}
 }

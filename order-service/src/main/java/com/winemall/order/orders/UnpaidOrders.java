@@ -15,11 +15,11 @@ public interface UnpaidOrders {
     void lock(Set<CustomerId> customers);
 
     /// @param lapsedMax how many orders may end unpaid
-    /// @param since earlier ones do not count
+    /// @param since orders that ended unpaid before this time do not count
     /// @return customers without such orders are left out
     Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since);
 
-    /// @return the units that queued and undecided reservations of these customers want
+    /// @return the units that the queued and undecided reservations of these customers ask for
     Map<Reserver, Integer> reservedBy(Set<CustomerId> customers);
 
     /// @param bottles in orders that can still be paid, or that the saga is deciding about

@@ -1,4 +1,4 @@
-/// Orders with their payments, refunds and disputes. The saga decides whether an order can be had:
+/// Orders with their payments, refunds and disputes. The saga decides whether an order is accepted:
 /// this module publishes `OrderPlaced` and applies the outcomes. Other modules change orders only
 /// through [com.winemall.order.orders.OrderBatches].
 @ApplicationModule(allowedDependencies = {"shop"})

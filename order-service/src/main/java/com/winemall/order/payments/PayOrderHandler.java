@@ -31,8 +31,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Starts a payment: sets the order to PAYING and authorises the money. Then the saga commits the
-/// stock, and [PaymentCalls] captures the money, unless the provider has charged at once; both
-/// follow from the database, even if this instance crashes.
+/// stock, and [PaymentCalls] captures the money, unless the provider has charged at once. Both
+/// later steps are driven by the database, so they happen even if this instance crashes.
 @Component
 public class PayOrderHandler implements CommitOwner {
 
@@ -78,9 +78,10 @@ public class PayOrderHandler implements CommitOwner {
                         QUEUE_MAX);
     }
 
-    /// Waits a few seconds for its turn, and again for the capture. When a crowd pays at once, the
-    /// payments queue here, where nothing has changed yet. Otherwise each would set its order to
-    /// PAYING, find no free call to the provider, and set it back.
+    /// Waits a few seconds for a permit of the bulkhead, and later a few seconds for the capture.
+    /// When a crowd pays at once, the payments queue here, before anything has changed. Otherwise
+    /// each payment would set its order to PAYING, find all calls to the provider in use, and have
+    /// to set the order back.
     public Outcome handle(PayOrder command) {
         if (!turns.tryAcquirePermission()) {
             return new Outcome.Busy();
@@ -114,7 +115,8 @@ public class PayOrderHandler implements CommitOwner {
         }
     }
 
-    /// An order that can be paid is refused, too, if another payment was under way.
+    /// Finds out why a payment was not started. If the order can be paid by now, another payment
+    /// was under way at the time, and the outcome is `NotPayable`.
     private Outcome refused(PayOrder command) {
         return orders.find(command.orderId())
                 .filter(order -> order.customerId().equals(command.customerId()))
@@ -123,12 +125,13 @@ public class PayOrderHandler implements CommitOwner {
                 .orElseGet(Outcome.NotFound::new);
     }
 
-    /// Why an order cannot be paid now; empty if it can.
+    /// Returns why an order cannot be paid now, or empty if it can.
     public Optional<Outcome.Refusal> refusal(Order order) {
         return PaymentRules.refusal(order, settings.fulfilment(), clock.instant());
     }
 
-    /// The second of two commands for an order finds it PAYING, so a double click pays once.
+    /// Starts the payments of a batch. If two commands are for the same order, the second finds it
+    /// PAYING, so a double click pays only once.
     private List<Optional<Started>> startAll(List<PayOrder> commands) {
         var ids = commands.stream().map(PayOrder::orderId).collect(Collectors.toSet());
         return batches.changeAndGet(

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 /// The refunds of payments.
 public interface PaymentRefunds {
 
-    /// Has the provider asked about an order's refunds, because its payment has changed. The delay
-    /// after a refusal stays.
+    /// Makes the order's refunds due for a check at the provider, because its payment has changed.
+    /// A refund that is waiting for a retry after a refusal keeps its delay.
     void lookNow(OrderId order);
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Has the provider's answers applied to orders and payments. Concurrent answers share a commit.
+/// Applies the provider's answers to orders and payments. Concurrent answers share a commit.
 @Component
 class PaymentSettlement implements CommitOwner {
 

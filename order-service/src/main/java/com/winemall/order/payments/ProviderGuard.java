@@ -35,8 +35,10 @@ public class ProviderGuard {
                         .register(meters);
     }
 
-    /// @throws io.github.resilience4j.bulkhead.BulkheadFullException if the call was not made
-    /// @throws io.github.resilience4j.circuitbreaker.CallNotPermittedException likewise
+    /// @throws io.github.resilience4j.bulkhead.BulkheadFullException if the call was not made,
+    ///   because too many calls are under way
+    /// @throws io.github.resilience4j.circuitbreaker.CallNotPermittedException if the call was not
+    ///   made, because the circuit breaker is open
     public <T extends @Nullable Object> T call(Supplier<T> call) {
         return bulkhead.executeSupplier(() -> breaker.executeSupplier(call));
     }

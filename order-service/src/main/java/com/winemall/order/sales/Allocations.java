@@ -16,7 +16,8 @@ public interface Allocations {
     /// newest first.
     List<EventId> offeredTo(CustomerId customer);
 
-    /// Returns the units that the orders of an allocation may have.
+    /// Returns the units in the orders of an allocation, including ended orders whose units are not
+    /// back yet.
     int unitsInOrders(EventId id);
 
     /// Lists the log of an allocation, the newest entry first.

@@ -15,8 +15,8 @@ import org.springframework.stereotype.Component;
 @Component
 class FirstComePools implements ReleasePools {
 
-    /// The entries that a release handles in a second, unless its plan has a rate. Other customers
-    /// wait in its waiting room.
+    /// The number of entries that a release handles in a second, unless its plan sets a rate.
+    /// Further entries wait in the waiting room.
     private static final int ARRIVALS_PER_SECOND = 2_000;
 
     private final Pools pools;

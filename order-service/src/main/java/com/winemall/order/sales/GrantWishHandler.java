@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /// Grants a customer's wish for more units with an ordinary order at the release's price. The
-/// release has returned its units by then, so the order gets what is free, and nothing that is kept
-/// for the product's queue.
+/// release has returned its units by then, so the order draws from the free stock. It gets no units
+/// that are kept for the product's queue.
 @Component
 public class GrantWishHandler {
 

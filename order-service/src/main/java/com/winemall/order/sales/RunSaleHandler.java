@@ -28,7 +28,8 @@ public class RunSaleHandler {
 
     private static final Logger log = LoggerFactory.getLogger(RunSaleHandler.class);
 
-    /// The reason of a pause; the reconciler has others.
+    /// The reason that is stored when an operator pauses a pool. The reconciler pauses pools for
+    /// other reasons.
     private static final String BY_OPERATOR = "OPERATOR";
 
     /// How long planning and changing wait for product-service. The gateway waits longer.
@@ -53,7 +54,7 @@ public class RunSaleHandler {
     /// Waits until product-service has answered the sale's request for units. Call it after the
     /// commit.
     ///
-    /// @return the sale as it is then, or when the time is over
+    /// @return the sale after the answer, or after the timeout
     public Sale awaitUnits(EventId id) {
         return await(id, sale -> !sale.awaitsUnits(), STOCK_TIMEOUT);
     }
@@ -69,7 +70,8 @@ public class RunSaleHandler {
                                 : outcome);
     }
 
-    /// A change that asks for more units is applied again when they have come.
+    /// Waits for product-service's answer to a change. If the change asked for more units, it is
+    /// applied again once they have arrived.
     private Outcome onceAnswered(Sale asking, Function<Sale, SalePlan> change) {
         if (asking.growsTo() == null) {
             return new Outcome.Done(awaitUnits(asking.id()));
@@ -132,7 +134,8 @@ public class RunSaleHandler {
                 });
     }
 
-    /// Returns when the sale is closed. The timer cancels its orders afterwards.
+    /// Cancels a sale, and returns as soon as the sale is closed. The timer cancels its orders
+    /// afterwards.
     ///
     /// @param message the merchant's words to the customers
     public Optional<Outcome> cancel(EventId id, String message) {
@@ -213,7 +216,8 @@ public class RunSaleHandler {
     /// The result of an operator's command.
     public sealed interface Outcome {
 
-        /// The sale is as requested, and may have been so before.
+        /// The sale is in the requested state. It may already have been in that state before the
+        /// command.
         record Done(Sale sale) implements Outcome {}
 
         record Refused(Sale sale, Refusal why) implements Outcome {}

@@ -32,17 +32,17 @@ public class SaleCache implements NotificationListener {
         this.notifications = notifications;
     }
 
-    /// Returns empty for a deleted sale, too.
+    /// Returns empty if there is no such sale, or it was deleted.
     public Optional<Sale> find(EventId id) {
         return known.get(id, _ -> sales.find(id).filter(sale -> sale.deletedAt() == null));
     }
 
-    /// Returns empty for an allocation, too.
+    /// Returns empty if there is no such sale, or it was deleted, or it is an allocation.
     public Optional<Sale> findRelease(EventId id) {
         return find(id).filter(Sale::isRelease);
     }
 
-    /// Tells all instances that a sale has changed, with the commit of the transaction under way.
+    /// Notifies all instances that a sale has changed, when the current transaction commits.
     void announce(EventId changed) {
         notifications.send(CHANNEL, List.of(changed.toString()));
         AfterCommit.run(() -> known.invalidate(changed));

@@ -126,8 +126,8 @@ public class SaleChanges implements DueRows {
     /// Applies product-service's replies. A repeated one has no effect.
     @Transactional
     public void apply(List<AllotmentReply> replies) {
-        // All are locked first, in one order. Each is read again, because an earlier reply may
-        // change it.
+        // All sales are locked first, in the order of their ids, to avoid deadlocks. Each is then
+        // read again for its reply, because an earlier reply may have changed it.
         sales.lock(replies.stream().map(AllotmentReply::eventId).collect(Collectors.toSet()));
         replies.forEach(this::apply);
     }
@@ -149,8 +149,8 @@ public class SaleChanges implements DueRows {
         }
     }
 
-    /// product-service has moved the rest of an allocation to a release, which now raises its
-    /// quantity. If it cannot, the units go back to the stock at its end.
+    /// Raises the quantity of a release after product-service has moved the rest of an allocation
+    /// to it. If the release cannot grow, the units go back to the stock when it ends.
     private void takeTransfer(Sale release, int units) {
         if (release.plan().quantity() < units
                 && decide(release, it -> it.replan(release.plan().withQuantity(units)))
@@ -179,8 +179,8 @@ public class SaleChanges implements DueRows {
         return "sales";
     }
 
-    /// One sale may place thousands of orders. It also locks their customers, in an order that
-    /// holds only within the sale.
+    /// Each transaction handles one sale, because a sale may place thousands of orders. It also
+    /// locks their customers, and the locks are taken in a consistent order only within one sale.
     @Override
     public int batchMax() {
         return 1;
@@ -256,7 +256,8 @@ public class SaleChanges implements DueRows {
         return Outgoing.to(Topics.PRODUCT_COMMANDS, command.commandId().value(), command);
     }
 
-    /// A repeated notice has the same id.
+    /// Creates the message for a notice. Its id is derived from the notice, so a repeated notice
+    /// has the same id.
     public static Outgoing outgoing(QueueEvent notice) {
         var id =
                 "%s/%s/%d/%s"

@@ -34,13 +34,14 @@ public interface Wishes {
 
     long count(EventId release);
 
-    /// Returns empty for the wish of a former customer, too.
+    /// Locks a wish. Returns empty if there is no such wish, or it belongs to a former customer.
     Optional<Wish> lock(EventId release, UUID id);
 
-    /// Stores wishes that have had their turn. If such an order is refused, only staff can grant
-    /// its wish again.
+    /// Stores wishes that were decided, whether or not they got units. The release does not
+    /// consider them again, so if the order for a wish is refused, only staff can grant that wish
+    /// again.
     void storeDecided(List<Wish> wishes);
 
-    /// Lets staff grant the wishes again that these orders were for.
+    /// Reopens the wishes that these orders were placed for, so that staff can grant them again.
     void reopen(Collection<OrderId> orders);
 }

@@ -34,7 +34,7 @@ class HolidayController {
 
     private static final Logger log = LoggerFactory.getLogger(HolidayController.class);
 
-    /// Catches a mistyped year.
+    /// This limit catches a mistyped year.
     private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
     private final Holidays holidays;
@@ -87,7 +87,7 @@ class HolidayController {
         log.atInfo().addKeyValue("callerId", caller.id()).log("holiday removed");
     }
 
-    /// @param closure the present or the next one
+    /// @param closure the present or the next holiday
     @Schema(name = "ClosureView")
     record HolidayView(boolean closed, @Nullable Holiday closure) {}
 

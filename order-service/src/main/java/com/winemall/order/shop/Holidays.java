@@ -85,7 +85,8 @@ public class Holidays implements NotificationListener {
         resync();
     }
 
-    /// Synchronized, so that an older row never replaces a newer one.
+    /// This method is synchronized, so that a row that was read earlier never replaces one that was
+    /// read later.
     @Override
     public synchronized void resync() {
         known = plans.findOneById(HolidayPlan.THE_ONE).holiday();

@@ -24,7 +24,8 @@ import org.springframework.validation.annotation.Validated;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
-/// Asks user-service, with the token of the operator. No customer's request and no timer does.
+/// Looks members up in user-service, with the operator's token. Only requests of staff use it, so
+/// customers' requests and timers do not depend on user-service.
 @Component
 class UserServiceMembers implements Members {
 
@@ -33,7 +34,8 @@ class UserServiceMembers implements Members {
     private static final HttpTimeouts TIMEOUTS =
             new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(4));
 
-    /// So that the longest addresses stay within the limit of a request's body.
+    /// Lookups are split into requests of this size, so that even the longest addresses stay within
+    /// the size limit of a request's body.
     private static final int ASKED_AT_ONCE = 500;
 
     private final Instances users;

@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class OrderAudit {
 
-    /// What the audit of the whole shop compares with the sagas.
+    /// Provides the order statuses, which the audit of the whole shop compares with the sagas.
     @Bean
     AuditFacts orderStatuses() {
         return new AuditFacts(
@@ -24,8 +24,8 @@ class OrderAudit {
                 """);
     }
 
-    /// What the audit of the whole shop compares with the stock. To the stock, a sale whose rest is
-    /// kept for staff is like any other that has ended and still has its units.
+    /// Provides the sales, which the audit of the whole shop compares with the stock. KEPT is
+    /// reported as SETTLED, because both mean that the sale has ended and still has its units.
     @Bean
     AuditFacts saleEvents() {
         return new AuditFacts(
@@ -39,7 +39,7 @@ class OrderAudit {
                 """);
     }
 
-    /// Payment deadlines and repeated events are due then.
+    /// Checks that the timer keeps up with payment deadlines and with events that must be repeated.
     @Bean
     Invariant noOrderIsOverdue() {
         return new Invariant(

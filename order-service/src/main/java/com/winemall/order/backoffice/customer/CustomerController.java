@@ -33,7 +33,7 @@ class CustomerController {
     }
 
     /// Finds customers by the phone number or the recipient of a delivery. Accounts have no phone
-    /// number; user-service finds them by name and address.
+    /// number; user-service finds them by name and e-mail address.
     @Operation(summary = "Search for customers by the details of a delivery")
     @GetMapping
     List<FoundCustomer> find(@Valid CustomerSearch words, HttpServletRequest request) {
@@ -66,7 +66,8 @@ class CustomerController {
 
     record CustomerSearch(@NotBlank @Size(max = 200) String q) {}
 
-    /// @param recipient of the newest delivery that matches, as is the phone number
+    /// @param recipient the recipient of the newest delivery that matches; the phone number is from
+    ///   the same delivery
     record FoundCustomer(
             CustomerId id, String name, String email, String recipient, String phone) {}
 }

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /// What one customer did in a release or an allocation, and what came of it.
 ///
-/// @param quantity of the whole event
-/// @param calledOff the merchant's words, if it was called off
+/// @param quantity the units of the whole sale
+/// @param calledOff the merchant's message, if the sale was cancelled
 /// @param attempts oldest first; without those that became an order
 /// @param orders oldest first
 /// @param share absent in a release
 /// @param wished units beyond the limit or the share
-/// @param granted of these; their orders are among the others
-/// @param isOver whether nothing more is sold or granted by itself
+/// @param granted how many of the wished units were granted; their orders are included in `orders`
+/// @param isOver whether the sale no longer sells or grants units automatically
 record Participation(
         EventId eventId,
         String name,
@@ -30,7 +30,8 @@ record Participation(
         int wished,
         int granted) {
 
-    /// @param position in the queue: now, or when it ended without a unit for this customer
+    /// @param position the customer's position in the queue now, or at the time when the queue
+    ///   ended without serving the customer
     /// @param lastSoldAt for `SOLD_OUT`: when the last unit before this attempt was taken
     record Attempt(
             Result result, Instant at, @Nullable Integer position, @Nullable Instant lastSoldAt) {}
@@ -39,7 +40,8 @@ record Participation(
         WAITING,
         /// The customer left the queue.
         LEFT,
-        /// The queue ended, or too few units could come back.
+        /// The customer got no units, because the queue ended, or too few units could still become
+        /// free.
         NOT_SERVED,
         SOLD_OUT,
         ALREADY_ENTERED,

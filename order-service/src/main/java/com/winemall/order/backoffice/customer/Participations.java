@@ -47,8 +47,9 @@ class Participations {
         this.clock = clock;
     }
 
-    /// Newest first. The last three releases are listed without an attempt, too, as long as their
-    /// refusals are stored: that no attempt arrived is an answer as well.
+    /// Returns the sales that the customer took part in, the newest first. The last three releases
+    /// are listed even without an attempt, as long as their refusals are stored. Staff can then
+    /// tell the customer that no entry arrived.
     List<Participation> of(CustomerId customer) {
         var attempts = attempts(customer);
         var ordered = orders(customer);
@@ -122,8 +123,9 @@ class Participations {
                 row.getInt("granted"));
     }
 
-    /// Places in queues, and refusals. A place that the version before ended with its event has no
-    /// code.
+    /// Reads the customer's places in queues, and the refused entries. The previous version of this
+    /// service set no code when it ended a queue with its release, so the query also compares the
+    /// times.
     private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
         Map<UUID, List<Attempt>> attempts = new HashMap<>();
         jdbc.sql(
@@ -175,7 +177,8 @@ class Participations {
         return attempts;
     }
 
-    /// The order for a wish that staff granted has no event of its own.
+    /// Groups the customer's orders by their sale. An order for a wish that staff granted has no
+    /// `event_id`, so its sale is taken from the wish.
     private Map<UUID, List<OrderView>> orders(CustomerId customer) {
         var events =
                 jdbc

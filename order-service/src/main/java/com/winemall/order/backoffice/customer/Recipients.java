@@ -9,15 +9,15 @@ import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Searches the addresses in orders. Those of former customers are only kept for the books, and are
-/// not found.
+/// Searches the delivery addresses in orders. The addresses of former customers are kept only for
+/// accounting, so the search skips them.
 @Repository
 class Recipients {
 
     private static final int FOUND_MAX = 20;
     private static final Pattern PHONE = Pattern.compile("[+() .-]*(\\d[() .-]*){4,}");
 
-    /// Without what differs between 010-1234-5678 and +82 10 1234 5678.
+    /// Only the last digits are compared, so that 010-1234-5678 matches +82 10 1234 5678.
     private static final int DIGITS_COMPARED = 8;
 
     private static final String PHONE_DIGITS =
@@ -31,7 +31,7 @@ class Recipients {
         this.jdbc = jdbc;
     }
 
-    /// One for each customer, the newest delivery first.
+    /// Returns one recipient for each customer who matches, the newest delivery first.
     ///
     /// @param text a part of a name, or at least four digits of a phone number
     List<Recipient> matching(String text) {

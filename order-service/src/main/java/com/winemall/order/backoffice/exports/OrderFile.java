@@ -16,8 +16,8 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Orders as a file, one row each. Read in batches, so that no database connection waits for a slow
-/// download.
+/// Writes orders to a file, one row each. The orders are read in batches, so that no database
+/// connection waits for a slow download.
 record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
 
     private static final int BATCH = 1_000;
@@ -27,14 +27,14 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                     + "fulfilment,storeId,recipient,phone,postalCode,address,country,carrier,"
                     + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded";
 
-    /// For programs: times in UTC, money in minor units.
+    /// Writes a CSV file for programs, with times in UTC and money in minor units.
     void writeCsv(OutputStream out) throws IOException {
         var file = new CsvWriter(out, HEADER);
         write(file::row, amount -> amount);
         file.flush();
     }
 
-    /// For people: the shop's time, and money with its decimals.
+    /// Writes a spreadsheet for people, with times in the shop's zone and money with its decimals.
     void writeXlsx(OutputStream out, ZoneId zone, ShopCurrency currency) throws IOException {
         var file = new XlsxWriter(out, zone);
         file.sheet("orders", HEADER);

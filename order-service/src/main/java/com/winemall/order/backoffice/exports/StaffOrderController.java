@@ -48,7 +48,8 @@ class StaffOrderController {
         this.currency = currency;
     }
 
-    /// One operation with [OrderController#own], because OpenAPI has one for each method and path.
+    /// OpenAPI allows only one operation for each method and path, so this method shares its
+    /// operation with [OrderController#own].
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @Operation(
             operationId = "orderList",
@@ -66,7 +67,7 @@ class StaffOrderController {
         return PageOf.of(page, paging, () -> list.count(search)).map(OrderView::forStaff);
     }
 
-    /// The file has all orders that match, behind `after` if that is given.
+    /// The file has all orders that match. If `after` is given, it starts after that order.
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> csv(
             HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
@@ -110,7 +111,7 @@ class StaffOrderController {
     }
 
     /// @param from the first day on which the orders were placed, in the shop's zone
-    /// @param until the last one
+    /// @param until the last day on which the orders were placed
     record Filter(
             @Nullable OrderStatus status,
             @Nullable Boolean refunded,

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class MoneyMovements {
 
-    /// A live shop leaves its test payments out.
+    /// A live shop sees only its real payments, and a shop in trial mode only its test payments.
     private static final String MOVEMENTS =
             """
             from (
@@ -42,7 +42,7 @@ public class MoneyMovements {
         this.mode = mode;
     }
 
-    /// Ordered by time.
+    /// Returns the movements of these days, ordered by time.
     List<Movement> in(Days days) {
         return select(
                         "at, kind, movement.amount, order_id, reference",
@@ -92,11 +92,12 @@ public class MoneyMovements {
 
     enum Kind {
         PAYMENT,
-        /// Confirmed by the provider; positive if the customer's bank sent it back.
+        /// The provider has confirmed a refund. The amount is positive if the customer's bank sent
+        /// the refund back.
         REFUND,
-        /// Paid in another way, so it is not in the provider's ledger.
+        /// Staff paid the refund in another way, so it is not in the provider's ledger.
         REFUND_BY_STAFF,
-        /// A lost dispute, on the day that the shop learnt of the decision.
+        /// A dispute was lost. It is listed on the day on which the shop learnt of the decision.
         CHARGEBACK
     }
 }

@@ -46,7 +46,8 @@ class StatementController {
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate until) {
         KnownParameters.require(request, "from", "until");
         var days = Days.of(from, until, law.zone());
-        // All rows are read at once, so that they are of one moment.
+        // The period is limited, because all rows are read in one query to get a consistent
+        // snapshot.
         if (!until.isBefore(from.plusYears(1))) {
             throw ProblemException.invalid("until", "must be less than a year after from");
         }

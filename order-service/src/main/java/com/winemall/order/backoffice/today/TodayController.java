@@ -65,7 +65,7 @@ class TodayController {
 
     /// Paid orders that have not left the shop. Each counts once.
     ///
-    /// @param oldestPaidAt of those to pack
+    /// @param oldestPaidAt the earliest payment among the orders that are still to be packed
     /// @param ready to be collected
     record PaidOrders(
             long toPack, @Nullable Instant oldestPaidAt, long packed, long ready, long onHold) {}

@@ -93,6 +93,6 @@ class AddressController {
 
     record AddressQuery(@NotBlank @Size(max = 80) String q) {}
 
-    /// @param total of all matches, which may be more
+    /// @param total the number of all matches, which may be more than are listed
     record FoundAddresses(List<AddressSearch.Match> addresses, int total) {}
 }

@@ -18,7 +18,8 @@ interface AddressSearch {
         /// @param total of all matches
         record Found(List<Match> addresses, int total) implements Answer {}
 
-        /// The directory does not search for such words: a whole province, or only digits.
+        /// The directory refuses the query, for example because it names a whole province or has
+        /// only digits.
         record TooVague() implements Answer {}
 
         record NoAnswer() implements Answer {}

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The addresses in a customer's orders. There is no second copy that would have to be exported or
-/// deleted.
+/// Reads a customer's earlier addresses from the orders. The shop keeps no separate address book,
+/// which it would also have to export and delete.
 @Component
 class EarlierAddresses {
 

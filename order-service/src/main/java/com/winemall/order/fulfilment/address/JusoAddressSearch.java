@@ -28,7 +28,8 @@ class JusoAddressSearch implements AddressSearch {
     private static final String SEARCH =
             "/addrlink/addrLinkApi.do?confmKey={key}&currentPage=1&countPerPage=10&resultType=json&keyword={words}";
 
-    /// The service refuses these as SQL injection.
+    /// The address service refuses queries with these characters and words, because it takes them
+    /// for SQL injection.
     private static final Pattern REFUSED =
             Pattern.compile(
                     "(?i)[%=<>\\[\\]]|\\b(or|select|insert|delete|update|create|drop|exec|union|fetch|declare|truncate)\\b");
@@ -47,7 +48,8 @@ class JusoAddressSearch implements AddressSearch {
                         "winemall.address-search.juso-key",
                         Secret.valueOf(settings.jusoKey()),
                         "Apply for a key of the search API at business.juso.go.kr");
-        // Not the service's builder: its traces would have the URL, with key and address.
+        // This does not use the shared builder, because its traces would record the URL, which
+        // contains the key and the address.
         this.http =
                 RestClient.builder()
                         .baseUrl(settings.jusoUrl())

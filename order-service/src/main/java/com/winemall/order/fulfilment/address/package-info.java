@@ -1,4 +1,5 @@
-/// What helps a customer to enter an address: earlier ones, a search, and the rules of countries.
+/// Helps a customer to enter an address, with earlier addresses, a search, and the rules of each
+/// country.
 @NullMarked
 package com.winemall.order.fulfilment.address;
 

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Takes wine back that customers have got: first they ask for it, then staff have the bottles and
-/// the refund follows.
+/// Handles withdrawals. The customer first announces the return, and is refunded when staff have
+/// received the bottles.
 @Component
 @Transactional
 class WithdrawHandler {
@@ -102,7 +102,7 @@ class WithdrawHandler {
         return new Outcome.Done(withdrawal);
     }
 
-    /// Refunds bottles that staff have back. Repeated, it has no effect.
+    /// Refunds the bottles that staff have received. A repeated call has no effect.
     ///
     /// @param restock whether they are sold again
     Outcome takeBack(UUID id, boolean restock) {
@@ -113,10 +113,10 @@ class WithdrawHandler {
                 (order, withdrawal) -> refund(order, withdrawal, restock));
     }
 
-    /// @return why it is not possible; empty if it is done
+    /// @return the reason why the refund is not possible; empty if it was requested
     private static Optional<String> refund(
             LockedOrder order, Withdrawal withdrawal, boolean restock) {
-        // Its shipment was withdrawn after the request.
+        // Staff have withdrawn the order's shipment since the customer announced the return.
         if (order.order().status() == OrderStatus.PREPARING) {
             return Optional.of("The order has not left the shop");
         }
@@ -136,7 +136,8 @@ class WithdrawHandler {
         return settle(id, Status.ENDED, isAllowed, (_, _) -> Optional.empty());
     }
 
-    /// @param settlement returns why it is not possible; empty if it is done
+    /// @param settlement settles the withdrawal and returns empty, or returns the reason why it
+    ///   cannot
     private Outcome settle(
             UUID id,
             Status status,

@@ -70,7 +70,7 @@ class WithdrawalController {
                         body.quantity()));
     }
 
-    /// For staff, oldest first.
+    /// Lists the withdrawals of all customers for staff, the oldest first.
     @Operation(summary = "List the returns of all orders")
     @GetMapping("/api/withdrawals")
     PageOf<Withdrawal> all(
@@ -78,7 +78,7 @@ class WithdrawalController {
         return withdrawals.page(status, paging);
     }
 
-    /// Staff have the bottles.
+    /// Records that staff have received the bottles, and refunds them.
     @Operation(summary = "Receive returned bottles, and refund them")
     @PostMapping("/api/withdrawals/{id}/receipt")
     Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody Receipt body) {
@@ -104,7 +104,7 @@ class WithdrawalController {
         };
     }
 
-    /// @param until wine can be given back; absent before its receipt is recorded
+    /// @param until the end of the withdrawal period; absent until the order's receipt is recorded
     @Schema(name = "Withdrawals")
     record OfOrder(@Nullable Instant until, List<Withdrawal> withdrawals) {}
 

@@ -59,7 +59,7 @@ class Withdrawals {
                 .optional();
     }
 
-    /// Ordered by time.
+    /// Returns the withdrawals of an order, the oldest first.
     List<Withdrawal> of(OrderId order) {
         return jdbc.sql(
                         "select "
@@ -70,7 +70,7 @@ class Withdrawals {
                 .list();
     }
 
-    /// Of all customers, oldest first.
+    /// Lists the withdrawals of all customers that have this status, the oldest first.
     PageOf<Withdrawal> page(Status status, Paging paging) {
         var content =
                 jdbc.sql(

@@ -22,7 +22,7 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                 deliveryCost);
     }
 
-    /// With the prices and the discount that the saga has decided.
+    /// Returns this bill with the prices and the discount that the saga has decided.
     Bill priced(OrderCompleted completed) {
         var priced = completed.lines().stream().map(this::priced).toList();
         return new Bill(

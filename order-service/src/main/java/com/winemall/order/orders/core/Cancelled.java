@@ -3,7 +3,7 @@ package com.winemall.order.orders.core;
 /// The result of a cancellation request.
 public sealed interface Cancelled {
 
-    /// The saga has to be told.
+    /// The order was cancelled, or the saga was asked to cancel it.
     record Done(Order order) implements Cancelled {}
 
     record Already(Order order) implements Cancelled {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param orderId also the intent's id
 /// @param amount in minor units
 /// @param attempt from 1
-/// @param reference the provider's own id of the payment; null until it has told one
+/// @param reference the provider's own id of the payment; null until the provider has sent one
 public record Charge(OrderId orderId, long amount, int attempt, @Nullable String reference) {
 
     /// The idempotency key of a call. Each authorisation attempt has its own; every other operation

@@ -24,7 +24,8 @@ public final class DiscountShares {
         long priceSoFar = 0;
         long discountSoFar = 0;
         for (var line : lines) {
-            // Rounding the running total leaves nothing over at the end.
+            // The running total is rounded instead of each share, so no remainder is left at the
+            // end.
             priceSoFar += line.price();
             long next = part(discount, priceSoFar, all);
             discounted.add(

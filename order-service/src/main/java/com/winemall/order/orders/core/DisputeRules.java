@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the disputes of an order's payment, holds the order, and has staff told of each new one.
+/// Stores the disputes of an order's payment, puts the order on hold, and publishes an event that
+/// tells staff about each new dispute.
 public record DisputeRules(Order order, OrderBatch batch) {
 
-    /// A decision that staff have recorded stays while the provider reports none.
+    /// Stores the disputes that are new or have changed. A decision that staff have recorded is
+    /// kept while the provider still reports the dispute as open.
     ///
     /// @param reported as the provider has just listed them
     public void update(List<Dispute> reported) {
@@ -37,14 +39,17 @@ public record DisputeRules(Order order, OrderBatch batch) {
                 || !Objects.equals(known.respondBy(), reported.respondBy());
     }
 
-    /// An inquiry that becomes a chargeback keeps its id, and has a new deadline.
+    /// Returns whether staff have to respond to a known dispute again, because it was reopened or
+    /// has a new deadline. An inquiry that becomes a chargeback keeps its id, but gets a new
+    /// deadline.
     private static boolean needsResponseAgain(Dispute known, Dispute reported) {
         return known.status() != DisputeStatus.OPEN
                 || (reported.respondBy() != null
                         && !reported.respondBy().equals(known.respondBy()));
     }
 
-    /// Opens a dispute of which only a webhook has told, unless the order has one.
+    /// Records a dispute that is known only from a webhook. Does nothing if the order already has a
+    /// dispute.
     public void opened() {
         var payment = batch.payments.find(order);
         if (payment != null && batch.disputes.of(order).isEmpty()) {
@@ -61,7 +66,7 @@ public record DisputeRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Records the bank's decision, which not every provider tells.
+    /// Records the bank's decision as staff have entered it, because not every provider reports it.
     ///
     /// @param by the name of the member of staff
     /// @return false if the order has no open dispute
@@ -71,7 +76,8 @@ public record DisputeRules(Order order, OrderBatch batch) {
         return !open.isEmpty();
     }
 
-    /// The hold alone does not tell: that of a test payment hides a dispute.
+    /// Returns whether the order has an open dispute. The order's hold is not enough to tell,
+    /// because a test order keeps the hold `TEST_PAYMENT` during a dispute.
     boolean isOpen() {
         return order.hold() != null && !with(DisputeStatus.OPEN).isEmpty();
     }

@@ -13,14 +13,14 @@ import java.util.Objects;
 /// longer.
 public record ExtensionRules(Order order, OrderBatch batch) {
 
-    /// WCAG 2.2.1 asks for ten at least.
+    /// WCAG 2.2.1 requires that a user can extend a time limit at least ten times.
     private static final int EXTENSIONS_MAX = 10;
 
-    /// From the payment deadline to the end of the hold: for clock skew, and for committing the
-    /// stock after the payment.
+    /// The stock is held this much longer than the payment deadline. The margin allows for clock
+    /// skew, and for committing the stock after the payment.
     private static final Duration HOLD_MARGIN = Duration.ofMinutes(1);
 
-    /// @return [Outcome.Unanswered] if product-service is asked
+    /// @return [Outcome.Unanswered] if the request is sent to product-service
     public Outcome request() {
         if (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now)) {
             return new Outcome.WrongStatus(order);
@@ -53,8 +53,8 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         return new Outcome.Unanswered(order);
     }
 
-    /// @return false if the reply is to another than the last request, or the order awaits no
-    ///   payment any more; nothing has changed then
+    /// @return false if the reply does not answer the open request, or the order no longer awaits a
+    ///   payment; nothing has changed then
     public boolean answered(ExtensionReply reply) {
         var request = batch.extensions.find(order);
         if (request == null) {
@@ -73,7 +73,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
             }
             case HoldNotExtended _ -> {
                 batch.extensions.put(request.refuse());
-                // The request waits for a version.
+                // The new version wakes the HTTP request that is waiting for this reply.
                 order.nextVersion(batch.now);
             }
         }
@@ -84,7 +84,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
         record Extended(Order order) implements Outcome {}
 
-        /// Other orders are queued for the wine, or it is sold in a sale event.
+        /// Other orders are queued for the wine, or the order belongs to a limited sale.
         record OthersWait(Order order) implements Outcome {}
 
         record LimitReached(Order order) implements Outcome {}
@@ -92,7 +92,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         /// The order cannot be paid now.
         record WrongStatus(Order order) implements Outcome {}
 
-        /// product-service has not answered. The deadline moves when it does.
+        /// product-service has not answered yet. The deadline moves when it grants the request.
         record Unanswered(Order order) implements Outcome {}
     }
 }

@@ -25,7 +25,7 @@ public record Fulfilment(
         return new Fulfilment(Type.DELIVERY, null, address, null);
     }
 
-    /// Only a delivery has a note.
+    /// Returns a copy with this note. The note is dropped for a pick-up, which has no courier.
     public Fulfilment withNote(@Nullable String text) {
         return new Fulfilment(type, storeId, address, type == Type.DELIVERY ? text : null);
     }

@@ -2,13 +2,13 @@ package com.winemall.order.orders.core;
 
 /// Why a paid order must not be sent or handed over.
 public enum FulfilmentHold {
-    /// It was paid while the shop was tried out.
+    /// The order was paid with a test payment, while the shop was in trial mode.
     TEST_PAYMENT,
     /// The customer's bank disputes the payment. The hold ends if the shop keeps the money.
     DISPUTE,
     /// The customer's bank has taken the money back.
     CHARGEBACK,
     /// Another customer's order of the same release has the same mailbox, phone number, address or
-    /// card. Staff decide.
+    /// card. Staff either clear the order or cancel it.
     REVIEW
 }

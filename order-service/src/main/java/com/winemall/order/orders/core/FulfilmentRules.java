@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// How an order reaches its customer: in a store or by a carrier.
 public record FulfilmentRules(Order order, OrderBatch batch) {
 
-    /// Lets customers choose after they have ordered. Orders of sale events, and those that waited
-    /// in a queue, begin without a checkout. The amount never changes during a payment.
+    /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
+    /// in a queue, begin without a checkout. The choice is refused while a payment is under way,
+    /// because it may change the amount.
     public Outcome choose(Fulfilment wanted) {
-        // There was nothing to pay, so no payment has asked for the address.
+        // A free order skips the payment, which would have required the address first.
         if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
             order.choose(wanted, order.bill().deliveryCost(), batch.now);
             return new Outcome.Done(order);
@@ -32,8 +33,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return new Outcome.Done(order);
     }
 
-    /// Changes address and note until the order is packed. The amount stays. Staff can also give an
-    /// address to a paid order whose customer has not chosen.
+    /// Changes the address and the note, which is possible until the order is packed. The amount
+    /// does not change. Staff can also give an address to a paid order whose customer has chosen
+    /// neither pick-up nor delivery.
     public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
         var status = order.status();
         boolean isPaid = status == OrderStatus.PREPARING;
@@ -87,7 +89,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return new Outcome.Done(order);
     }
 
-    /// @param at the store; null for the customer's choice, else the first store
+    /// @param at the store; if null, the store that the customer chose, or else the first store
     /// @param code that the customer has to show
     public Outcome ready(@Nullable StoreId at, String code) {
         if (!canReachItsCustomerBy(Fulfilment.Type.PICKUP)) {
@@ -133,7 +135,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return done(new OrderCollected(order.id(), order.version(), order.customerId(), batch.now));
     }
 
-    /// For an order that is on its way, corrects carrier and tracking numbers, or adds parcels.
+    /// Records the shipment. If the order is already on its way, this corrects the carrier and the
+    /// tracking numbers, or adds parcels.
     public Outcome ship(Order.Shipment shipment) {
         if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
             return new Outcome.NotForDelivery(order);
@@ -145,7 +148,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (!isOnItsWay && order.hold() != null) {
             return new Outcome.OnHold(order.hold());
         }
-        // The label may have been printed before the change.
+        // The label may have been printed before the address was changed.
         if (!isOnItsWay && order.addressChangedAt() != null && order.packedAt() == null) {
             return new Outcome.AddressNotChecked();
         }
@@ -161,7 +164,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 OrderEvents.shipped(order, shipment, before != null && !shipment.includes(before)));
     }
 
-    /// The order was not sent after all.
+    /// Undoes a shipment that was recorded although the parcel did not leave the shop.
     public Outcome withdrawShipment() {
         if (order.status() != OrderStatus.SHIPPING) {
             return new Outcome.WrongStatus(order);
@@ -182,8 +185,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
     }
 
-    /// Holds a paid order that has not left the shop. Another hold stays, because it is the
-    /// stronger one.
+    /// Puts a paid order that has not left the shop on hold for review. If the order is already on
+    /// hold for another reason, that reason takes precedence.
     public Outcome holdForReview() {
         if (order.hold() == null
                 && (order.status() == OrderStatus.PREPARING
@@ -193,7 +196,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return new Outcome.Done(order);
     }
 
-    /// Ends the hold of [#holdForReview], and no other.
+    /// Ends the hold that [#holdForReview] has set. A hold for any other reason stays.
     public Outcome endReview() {
         if (order.hold() == FulfilmentHold.REVIEW) {
             order.setHold(null, batch.now);
@@ -223,21 +226,21 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
         record OnHold(FulfilmentHold hold) implements Outcome {}
 
-        /// Without the delivery, less is left to pay than can be charged.
+        /// Without the delivery cost, the total would be less than the provider can charge.
         record TooCheap() implements Outcome {}
 
-        /// The order is to be sent, or there is no pick-up here.
+        /// The customer has chosen delivery, or the shop does not offer pick-up.
         record NotForPickup(Order order) implements Outcome {}
 
-        /// The order is collected in a store, or nothing is sent here.
+        /// The customer has chosen pick-up, or the shop does not offer delivery.
         record NotForDelivery(Order order) implements Outcome {}
 
-        /// Its customer has not chosen delivery.
+        /// The order has no address, because its customer has not chosen delivery.
         record NoAddress() implements Outcome {}
 
         record Packed() implements Outcome {}
 
-        /// Its address was changed after the payment, and it was not packed since.
+        /// The address was changed after the payment, and the order has not been packed since.
         record AddressNotChecked() implements Outcome {}
 
         record Refunded() implements Outcome {}

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param collectWithin how long an order waits in a store before it is cancelled
 /// @param stores the first one is used where no other is chosen
 /// @param deliveryCost of an order that is sent to an address, in minor units
-/// @param deliveryFreeFrom price of the wines, before a coupon, from which it costs nothing
+/// @param deliveryFreeFrom the price of the wines, before a coupon, from which delivery is free
 @ConfigurationProperties("winemall.fulfilment")
 public record FulfilmentSettings(
         @DefaultValue("false") boolean pickup,
@@ -38,11 +38,12 @@ public record FulfilmentSettings(
         stores = List.copyOf(stores);
     }
 
-    /// What delivery costs if the order's wines cost too little for it to be free.
+    /// Returns the delivery cost that applies unless the order's wines cost enough for free
+    /// delivery.
     ///
-    /// @param wanted null if the customer has not chosen. The order is then sent if it cannot be
-    ///   collected; else staff decide, and charge nothing.
-    /// @return in minor units; null for nothing
+    /// @param wanted null if the customer has not chosen. If the shop offers no pick-up, such an
+    ///   order counts as a delivery. Otherwise staff decide later, and no delivery cost is charged.
+    /// @return the cost in minor units; null if there is none
     @Nullable Long deliveryCostOf(@Nullable Fulfilment wanted) {
         boolean isSent = wanted == null ? !pickup : wanted.type() == Fulfilment.Type.DELIVERY;
         return isSent && deliveryCost > 0 ? deliveryCost : null;
@@ -57,7 +58,8 @@ public record FulfilmentSettings(
                 : cost;
     }
 
-    /// Whether the order cannot reach its customer yet: it can only be sent, and has no address.
+    /// Returns whether the order still needs an address: the customer has given none, and the shop
+    /// offers no pick-up.
     public boolean lacksAddress(Order order) {
         return order.fulfilment() == null && !pickup;
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param shownPrice that the customer was shown before ordering, for one unit; if the unit price
 ///   is higher, the customer is told
 /// @param discount its share of the order's discount, in minor units
-/// @param writtenOff units that the order gave up and that are not sold again
+/// @param writtenOff units that were removed from the order and do not go back into the stock
 public record LineItem(
         ProductId productId,
         @Nullable String name,
@@ -48,7 +48,8 @@ public record LineItem(
         return amount() - discount;
     }
 
-    /// Once stock is reserved.
+    /// Returns the line with its name and price. Call it only after the stock is reserved, because
+    /// the name is unknown until then.
     public PricedLine priced() {
         return new PricedLine(productId, Objects.requireNonNull(name), unitPrice, quantity);
     }

@@ -39,8 +39,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new DisputeRules(order, batch);
     }
 
-    /// Applies an outcome of the saga. One that is not newer than the last one applied has no
-    /// effect.
+    /// Applies an outcome of the saga. An outcome has no effect unless it is newer than the last
+    /// one that was applied.
     public void apply(OrderOutcome outcome) {
         boolean isNew = outcome.version() > order.sagaVersion();
         boolean isAwaited = isNew && order.status().isUndecided();
@@ -69,8 +69,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
     private void completed(OrderCompleted completed) {
         order.outcomeApplied(completed.version());
         order.price(order.bill().priced(completed), batch.now);
-        // A requested cancellation is still repeated at its own time. If each outcome postponed it,
-        // it might never be sent.
+        // If a cancellation was requested, the order keeps the due time at which that request is
+        // repeated. If each outcome postponed that time, the request might never be sent again.
         if (order.cancellation() == null) {
             order.openForPayment(completed.paymentDueAt());
             if (order.total() == 0) {
@@ -103,7 +103,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
     private void canceled(OrderCanceled canceled) {
         order.outcomeApplied(canceled.version());
         if (order.status().isEnded()) {
-            // The order ended here first. Now the saga has ended, too, and needs no further event.
+            // The order had already ended in this service. Now the saga has ended, too, so the
+            // order's last event no longer has to be repeated.
             order.setDueAt(null);
         } else {
             order.end(canceled.reason(), null, batch.now);
@@ -114,8 +115,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         batch.undone.add(order);
     }
 
-    /// Ends an order that was not paid or not collected in time, or repeats to the saga what it has
-    /// not answered.
+    /// Ends an order that was not paid or not collected in time. In the other statuses, it repeats
+    /// the event that the saga has not answered.
     ///
     /// @throws IllegalStateException if the order has no reason to be due
     public void handleDue() {
@@ -152,7 +153,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         order.setDueAt(batch.askAgainAt());
     }
 
-    /// Cancels an order that was not shipped, or asks the saga to while it is still deciding.
+    /// Cancels an order that was not shipped. If the saga is still deciding about the order, this
+    /// asks the saga to cancel it.
     public Cancelled cancel(Order.Cancellation wanted) {
         if (order.needsStaffFor(wanted)) {
             return new Cancelled.NotPossible(order, PACKED);
@@ -171,8 +173,9 @@ public record LockedOrder(Order order, OrderBatch batch) {
                 : new Cancelled.NotPossible(order, "The order is " + order.status());
     }
 
-    /// Cancels an order of a deleted account, unless it is paid and can be sent. One that would be
-    /// collected is refunded: there is no name left to compare with an identity document.
+    /// Cancels an order of a deleted account, unless it is paid and can be sent. A paid order for
+    /// pick-up is cancelled and refunded, because the account has no name left that staff could
+    /// compare with an identity document.
     public void customerLeft() {
         var wanted = order.fulfilment();
         boolean isToCollect =
@@ -184,7 +187,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         }
     }
 
-    /// Records the version of the terms that the customer was shown, unless the order has one.
+    /// Records the version of the terms that the customer was shown, unless a version is already
+    /// recorded.
     public void acceptTerms(String version) {
         if (order.checkout().termsVersion() == null) {
             order.acceptTerms(version);
@@ -196,8 +200,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         order.erasePersonalData();
     }
 
-    /// The money goes back at once. The saga releases stock and coupon, and answers with
-    /// [OrderCanceled].
+    /// Ends the order, and starts to return its money at once. The saga then releases the stock and
+    /// the coupon, and answers with [OrderCanceled].
     void end(Order.Cancellation why) {
         order.end(why.reason(), batch.askAgainAt(), batch.now);
         order.keepWordsOf(why);

@@ -81,13 +81,14 @@ public final class Order {
 
     // The saga's outcomes.
 
-    /// The customer does not see this, so the version stays.
+    /// Records the version of the saga's outcome. The customer does not see it, so the order's own
+    /// version stays.
     void outcomeApplied(long outcomeVersion) {
         state.sagaVersion = outcomeVersion;
         changed = true;
     }
 
-    /// The customer does not see this, so the version stays.
+    /// The customer does not see the due time, so the order's version stays.
     void setDueAt(@Nullable Instant next) {
         state.dueAt = next;
         changed = true;
@@ -98,13 +99,13 @@ public final class Order {
         move(OrderStatus.RESERVED, askAgainAt, now);
     }
 
-    /// The stock is reserved, which ends a wait in the queue.
+    /// Sets the prices once the stock is reserved. If the order was queued, it leaves the queue.
     void price(Bill priced, Instant now) {
         state.position = null;
         setBill(priced, now);
     }
 
-    /// Part of the change that [#price] has begun.
+    /// Is called after [#price], which has already raised the version for this change.
     void openForPayment(Instant deadline) {
         state.status = OrderStatus.NOTPAYED;
         state.paymentDueAt = deadline;
@@ -116,7 +117,8 @@ public final class Order {
         move(state.status, askAgainAt, now);
     }
 
-    /// Part of the change that ends the order.
+    /// Keeps the note and the message that staff wrote when they cancelled the order. It is called
+    /// after [#end], which has already raised the version.
     void keepWordsOf(Cancellation why) {
         if (why.reason() == CancelReason.OPERATOR
                 && (why.note() != null || why.message() != null)) {
@@ -133,7 +135,8 @@ public final class Order {
 
     // The payment.
 
-    /// Other instances and pages are not told: the provider's answer follows within moments.
+    /// Sets the order to PAYING. Other instances and open pages are not notified, because the
+    /// provider's answer changes the order again within moments.
     void startPaying(Instant now) {
         require(OrderStatus.NOTPAYED);
         state.status = OrderStatus.PAYING;
@@ -159,15 +162,16 @@ public final class Order {
         move(OrderStatus.PREPARING, null, now);
     }
 
-    /// Also applies to a payment in progress, in case it fails.
+    /// Moves the payment deadline. It also moves while a payment is under way, so that the customer
+    /// has the extra time if that payment fails.
     void extend(Instant deadline, Instant now) {
         state.paymentDueAt = deadline;
         move(state.status, state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt, now);
     }
 
-    /// A test order stays on hold.
+    /// Sets or clears the hold. An order that was paid with a test payment always keeps that hold.
     ///
-    /// @param why null if no dispute is open or lost
+    /// @param why null to clear the hold
     void setHold(@Nullable FulfilmentHold why, Instant now) {
         state.hold = state.hold == FulfilmentHold.TEST_PAYMENT ? state.hold : why;
         nextVersion(now);
@@ -178,7 +182,7 @@ public final class Order {
         nextVersion(now);
     }
 
-    // The way to the customer.
+    // Delivery and pick-up.
 
     void choose(Fulfilment wanted, long deliveryCost, Instant now) {
         state.fulfilment = wanted;
@@ -203,7 +207,7 @@ public final class Order {
         nextVersion(now);
     }
 
-    /// Part of the change of its bill.
+    /// Does not raise the version, because the caller also changes the bill, which raises it.
     void markRefunded() {
         state.refunded = true;
     }
@@ -233,7 +237,7 @@ public final class Order {
         move(OrderStatus.READY, waiting.collectBy(), now);
     }
 
-    /// The customer does not see this, so the version stays.
+    /// The customer does not see the count of wrong codes, so the order's version stays.
     void setPickup(Pickup next) {
         state.pickup = next;
         changed = true;
@@ -245,7 +249,7 @@ public final class Order {
         move(OrderStatus.COLLECTED, null, now);
     }
 
-    /// The customer does not see this, so the version stays.
+    /// The order's version stays, because open pages need not be notified of this.
     void acceptTerms(String termsVersion) {
         var was = state.checkout;
         state.checkout =
@@ -253,7 +257,7 @@ public final class Order {
         changed = true;
     }
 
-    /// The customer has no account to see this with, so the version stays.
+    /// The order's version stays, because a former customer has no open page to notify.
     void erasePersonalData() {
         var was = state.cancellation;
         state.cancellation = was == null ? null : new Cancellation(was.reason(), null);
@@ -289,7 +293,7 @@ public final class Order {
         return visiblyChanged;
     }
 
-    /// When it was loaded.
+    /// Returns the status that the order had when it was loaded.
     public OrderStatus statusBefore() {
         return statusBefore;
     }
@@ -313,14 +317,16 @@ public final class Order {
         return state.refunded || (state.status.hasLeft() && units() == 0);
     }
 
-    /// Once it is packed, only staff cancel it: they have to take it out of the parcel.
+    /// Returns whether only staff can cancel the order. A customer cannot cancel a packed order,
+    /// because staff have to unpack the parcel.
     boolean needsStaffFor(Cancellation wanted) {
         return state.status == OrderStatus.PREPARING
                 && state.packedAt != null
                 && wanted.reason() == CancelReason.CUSTOMER_REQUEST;
     }
 
-    /// What this caller asks for by cancelling the order.
+    /// Creates the cancellation that this caller requests: as the customer if the order is the
+    /// caller's own, and otherwise as staff.
     ///
     /// @param note the reason in the caller's words
     /// @param message for the customer; ignored if that is the caller
@@ -335,7 +341,7 @@ public final class Order {
         return lines().stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
     }
 
-    /// Without those that were cancelled or refunded.
+    /// Returns the lines without those that were cancelled or refunded completely.
     public List<LineItem> linesLeft() {
         return lines().stream().filter(line -> line.quantity() > 0).toList();
     }
@@ -512,7 +518,7 @@ public final class Order {
             this(carrier, List.of(new Parcel(trackingNumber, null)));
         }
 
-        /// Of the first parcel.
+        /// Returns the tracking number of the first parcel.
         public String trackingNumber() {
             return parcels.getFirst().trackingNumber();
         }
@@ -521,7 +527,9 @@ public final class Order {
             return parcels.stream().map(Parcel::trackingNumber).toList();
         }
 
-        /// Whether all that the customer was told of the other one is true of this one.
+        /// Returns whether this shipment has the same carrier as the other one, and all of its
+        /// tracking numbers. What the customer was told about the other shipment is then still
+        /// true.
         public boolean includes(Shipment other) {
             return carrier.equals(other.carrier)
                     && trackingNumbers().containsAll(other.trackingNumbers());

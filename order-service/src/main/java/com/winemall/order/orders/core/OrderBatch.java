@@ -82,7 +82,8 @@ public final class OrderBatch {
         return orders.values().stream().map(order -> new LockedOrder(order, this)).toList();
     }
 
-    /// When an event that is published now is repeated, unless the saga has answered.
+    /// Returns the time at which an event that is published now is sent again, unless the saga has
+    /// answered by then.
     Instant askAgainAt() {
         return now.plus(settings.times().outcomeTimeout());
     }
@@ -95,7 +96,7 @@ public final class OrderBatch {
         return orders.values().stream().filter(Order::isChanged).toList();
     }
 
-    /// Those of the changed orders that waiting requests and open pages have to learn of.
+    /// Returns the changed orders about which waiting requests and open pages must be notified.
     public List<Order> visiblyChangedOrders() {
         return orders.values().stream().filter(Order::isVisiblyChanged).toList();
     }
@@ -120,22 +121,24 @@ public final class OrderBatch {
         return disputes.changed();
     }
 
-    /// For the outbox.
+    /// Returns the events that the caller adds to the outbox.
     public List<OrderEvent> events() {
         return events;
     }
 
-    /// For the outbox.
+    /// Returns the commands that the caller adds to the outbox.
     public List<ExtendHold> commands() {
         return commands;
     }
 
-    /// Leased for [PaymentSteps#next], which is to be called after the commit.
+    /// Returns the payments for which [PaymentSteps#next] has to be called after the commit. They
+    /// are already leased for that call.
     public Collection<Payment> paymentCalls() {
         return paymentCalls.values();
     }
 
-    /// Leased for [RefundSteps#next], which is to be called after the commit.
+    /// Returns the refunds for which [RefundSteps#next] has to be called after the commit. They are
+    /// already leased for that call.
     public List<Refund> refundCalls() {
         return refundCalls;
     }

@@ -144,7 +144,7 @@ final class OrderEvents {
                 inFull ? true : null);
     }
 
-    /// @param wasConfirmed whether the customer was told that it had been refunded
+    /// @param wasConfirmed whether the customer had already been told that the refund was made
     static OrderEvent refundFailed(Order order, Refund refund, boolean wasConfirmed) {
         return new OrderEvent.RefundFailed(
                 order.id(),

@@ -26,18 +26,18 @@ public final class OrderState {
 
     public @Nullable Instant paymentDueAt;
 
-    /// Is present if a cancellation was requested while the saga was deciding, or has words of
-    /// staff.
+    /// The cancellation is present if it was requested while the saga was deciding, or if staff
+    /// wrote a note or a message with it.
     public Order.@Nullable Cancellation cancellation;
 
-    /// When [LockedOrder#handleDue] is called next. An ended order keeps it until its saga has
-    /// ended, too.
+    /// The time at which [LockedOrder#handleDue] is called next. An ended order has a due time
+    /// until its saga has ended, too.
     public @Nullable Instant dueAt;
 
     /// The version of the last outcome that was applied.
     public long sagaVersion;
 
-    /// Is absent if staff may choose between handing the order over and shipping it.
+    /// This is null if the customer has not chosen. Staff may then hand the order over or ship it.
     public @Nullable Fulfilment fulfilment;
 
     public Order.@Nullable Shipment shipment;
@@ -45,16 +45,16 @@ public final class OrderState {
     /// The tracking numbers of all shipments that were withdrawn.
     public List<String> withdrawnNumbers = List.of();
 
-    /// Is absent until the order was ready in a store.
+    /// This is null until the order has been made ready in a store.
     public @Nullable Pickup pickup;
 
     /// When the order was delivered or collected.
     public @Nullable Instant receivedAt;
 
-    /// Is absent if nothing keeps the order from being sent.
+    /// This is null unless the order is on hold.
     public @Nullable FulfilmentHold hold;
 
-    /// Is absent if the order still has the address with which it was paid.
+    /// This is null if the order still has the address with which it was paid.
     public @Nullable Instant addressChangedAt;
 
     /// From this time on, the address is final.

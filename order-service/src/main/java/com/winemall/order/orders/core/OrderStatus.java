@@ -6,15 +6,15 @@ import com.winemall.contracts.CancelReason;
 public enum OrderStatus {
     /// The saga is deciding.
     PENDING,
-    /// Queued for stock.
+    /// The order is queued for stock.
     RESERVED,
-    /// Can be paid until its deadline.
+    /// The order can be paid until its deadline.
     NOTPAYED,
     PAYING,
     PREPARING,
     SHIPPING,
     DELIVERED,
-    /// Waits in a shop to be collected.
+    /// The order waits in a store to be collected.
     READY,
     COLLECTED,
     STOCK_OUT,

@@ -5,11 +5,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// @param paymentWindow how long an accepted order can be paid
-/// @param reservationWindow the same if the customer may be away: the order was queued, grants a
-///   wish, or was placed by staff
+/// @param reservationWindow how long an order can be paid if the customer may be away: the order
+///   was queued, grants a wish, or was placed by staff
 /// @param waitMax how long an order is queued at most
-/// @param outcomeTimeout after which the saga is sent an unanswered event again
-/// @param queueTimeout the same while the order is queued
+/// @param outcomeTimeout how long an order waits for the saga's answer before its event is sent
+///   again
+/// @param queueTimeout how long a queued order waits before its event is sent again
 /// @param paymentTimeout how long a cancellation waits for a payment under way
 @ConfigurationProperties("winemall.orders")
 public record OrderTimes(

@@ -8,14 +8,15 @@ public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken toke
 
     public sealed interface Outcome {
 
-        /// The money is authorised, or may be. The order's status tells whether it is paid, still
-        /// PAYING, or has ended.
+        /// The money is authorised, or the provider's answer is still unknown. The order's status
+        /// tells whether it is paid, still PAYING, or has ended.
         record Taken(Order order) implements Outcome {}
 
         /// The provider declined the card. The customer may try another one before the deadline.
         record Declined(Order order, String reason) implements Outcome {}
 
-        /// What the customer paid does not pay the order. It is returned when the order ends.
+        /// The customer's payment does not count for the order, for example because it has another
+        /// amount. The money is returned when the order ends.
         record Rejected(Order order, String reason) implements Outcome {}
 
         /// The customer has to act at the provider's page first, and then pays again.
@@ -24,10 +25,12 @@ public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken toke
         /// There is no such order, or it belongs to another customer.
         record NotFound() implements Outcome {}
 
-        /// So many customers are paying that this payment's turn did not come. Nothing was done.
+        /// Too many payments are under way, and this one did not get a turn in time. Nothing has
+        /// changed.
         record Busy() implements Outcome {}
 
-        /// We have confirmed no payment. The provider's window may have taken money by itself.
+        /// This service has not confirmed a payment. The provider's payment window may nevertheless
+        /// have charged the customer.
         sealed interface Refusal extends Outcome {
 
             Order order();
@@ -39,7 +42,7 @@ public record PayOrder(OrderId orderId, CustomerId customerId, PaymentToken toke
         /// The deadline has passed.
         record WindowClosed(Order order) implements Refusal {}
 
-        /// The order can only be sent, and has no address.
+        /// The order has no address, and the shop offers no pick-up.
         record AddressMissing(Order order) implements Refusal {}
 
         /// The order's status does not allow a payment.

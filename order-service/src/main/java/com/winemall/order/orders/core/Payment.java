@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// @param capturedAt when the money was taken: at once by some providers, before the stock is
 ///   committed; kept after a refund
 /// @param dueAt when [PaymentSteps#next] is due
-/// @param refunded what was refunded while the order went on, in minor units, sent to the provider
-///   or not
-/// @param failures of the provider since the last progress
+/// @param refunded the sum of the order's partial refunds in minor units, including those that were
+///   not sent to the provider yet
+/// @param failures how many calls to the provider have failed since the status last changed
 /// @param reference the provider's own id of the payment
-/// @param test whether it was made while the shop was tried out
+/// @param test whether the payment was made while the shop was in trial mode
 public record Payment(
         OrderId orderId,
         long amount,
@@ -36,8 +36,8 @@ public record Payment(
         @Nullable String reference,
         boolean test) {
 
-    /// How long one instance has for a step: longer than the five calls that an authorisation may
-    /// take.
+    /// One instance has this long for a step. It is longer than the five calls to the provider that
+    /// an authorisation may take.
     public static final Duration LEASE = Duration.ofSeconds(30);
 
     /// @param before the attempt that has failed; null for the first
@@ -67,7 +67,8 @@ public record Payment(
                 mode.test());
     }
 
-    /// Money that the provider's window has taken by itself, and that has to go back.
+    /// Creates a payment for money that the provider's payment window has charged without a request
+    /// from this service. The money has to be returned.
     static Payment unasked(OrderId order, long amount, PaymentMode mode, Instant now) {
         return new Payment(
                 order,
@@ -90,7 +91,8 @@ public record Payment(
         return amount == 0;
     }
 
-    /// Whether it is a test payment that the shop's present keys cannot reach.
+    /// Returns whether this is a test payment and the shop has gone live since. The shop's live
+    /// keys cannot reach such a payment at the provider.
     public boolean isFromTrialBefore(PaymentMode now) {
         return test && !now.test();
     }
@@ -104,7 +106,8 @@ public record Payment(
         return amount - refunded;
     }
 
-    /// Whether an answer to that payment's call still applies to this one.
+    /// Returns whether both payments have the same status and attempt. Only then does the
+    /// provider's answer about the other payment apply to this one.
     boolean isSameAttemptAs(Payment other) {
         return status == other.status && attempt == other.attempt;
     }
@@ -132,7 +135,7 @@ public record Payment(
         return moved(PaymentStatus.RETURNING, capturedAt, now.plus(LEASE), reason, reference, now);
     }
 
-    /// The order goes on, and gets a part of its money back.
+    /// Records a partial refund, after which the order goes on.
     Payment partlyRefunded(long part, Instant now) {
         return new Payment(
                 orderId,
@@ -163,7 +166,7 @@ public record Payment(
         return capturedAt == null ? now : capturedAt;
     }
 
-    /// The provider has not answered and is asked again.
+    /// Records that the provider has not answered, and when it is asked again.
     Payment postponed(Instant due, String reason, Instant now) {
         return new Payment(
                 orderId,

@@ -16,7 +16,8 @@ public record PaymentExtension(
         return new PaymentExtension(orderId, 1, 0, Status.REQUESTED, paymentDueAt);
     }
 
-    /// A request without a reply is repeated, so that a late reply to it counts.
+    /// Returns the next request. If this one has no reply yet, it is repeated with the same number,
+    /// so that a late reply to it still counts.
     PaymentExtension next(Instant dueAt) {
         return status == Status.REQUESTED
                 ? this

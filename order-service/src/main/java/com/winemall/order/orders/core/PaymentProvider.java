@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A payment provider. It recognises a repeated call by its key and repeats the answer.
 ///
-/// Some providers reserve the money first and take it when it is captured, others charge at once:
-/// after [Charged] there is nothing to capture, and giving back is a refund.
+/// Some providers reserve the money first and take it when it is captured. Others charge at once
+/// and answer [Charged]: there is then nothing to capture, and only a refund returns the money.
 ///
 /// Amounts are in minor units by ISO 4217; an adapter converts them if its provider counts
 /// otherwise.
@@ -23,14 +23,14 @@ public interface PaymentProvider {
     ///   `paymentKey`
     Begun begin(Charge charge, URI returnTo);
 
-    /// Makes the provider's record of an attempt, where the provider chooses its id. The caller
-    /// stores that id before it calls [#authorize], so no money is ever reserved under an id that
-    /// is lost. A record of an earlier attempt is used again, or closed.
+    /// Creates the provider's record of an attempt, for providers that choose the id themselves.
+    /// The caller stores that id before it calls [#authorize], so no money is ever reserved under
+    /// an id that is lost. The record of an earlier attempt is either reused or closed.
     default Opening open(Charge charge) {
         return new Opened(charge.reference());
     }
 
-    /// Confirms a payment with our amount, whatever the customer's browser says.
+    /// Confirms a payment. The amount comes from the order, never from the customer's browser.
     Authorization authorize(Charge charge, PaymentToken token);
 
     /// Takes authorised money.
@@ -40,7 +40,8 @@ public interface PaymentProvider {
     /// later is refused.
     Release release(Charge charge);
 
-    /// Returns captured money. The caller has looked with [#find] that no refund has this name.
+    /// Refunds captured money. The caller has checked with [#find] that the provider has no refund
+    /// with the request's name yet.
     ///
     /// @param charge with the reference of the [Intent]
     RefundAnswer refund(Charge charge, RefundRequest request);
@@ -52,14 +53,15 @@ public interface PaymentProvider {
         return new CardFound(null);
     }
 
-    /// The provider's records that changed in a time, in any order.
+    /// Returns one page of the provider's records that changed in a period, in any order.
     ///
     /// @param until exclusive
     /// @param cursor of the previous page; null for the first
     /// @throws LedgerUnavailable if the provider does not answer
     LedgerPage ledger(Instant from, Instant until, @Nullable String cursor);
 
-    /// Reads a webhook. Only which payment it is about is used: its state is asked for.
+    /// Verifies a webhook, and returns which payment it is about. The caller does not rely on the
+    /// state in the webhook, but asks the provider for it.
     ///
     /// @param headers their names in lower case
     Notice read(Map<String, String> headers, byte[] body);
@@ -72,7 +74,8 @@ public interface PaymentProvider {
             OrderId orderId, Money money, long amount, long refunded, PaymentMode mode) {}
 
     /// @param name kept with the refund at the provider; a repeated call has the same one
-    /// @param left of the payment before this refund; some providers refuse if it has changed
+    /// @param left the amount that was not refunded before this refund; some providers refuse the
+    ///   refund if that amount has changed
     record RefundRequest(String name, long amount, long left) {}
 
     sealed interface Begun {}
@@ -111,7 +114,7 @@ public interface PaymentProvider {
     /// @param reference the provider's own id of the payment
     record Authorized(@Nullable String reference) implements Authorization {}
 
-    /// The money is taken already.
+    /// The provider has charged the customer at once, so there is nothing to capture.
     ///
     /// @param reference the provider's own id of the payment
     record Charged(@Nullable String reference) implements Authorization {}
@@ -119,12 +122,13 @@ public interface PaymentProvider {
     /// The provider declined the card, and has said that it took no money.
     record Declined(String reason) implements Authorization {}
 
-    /// The provider has or had money that does not pay the order: another amount, or another
-    /// [PaymentMode]. What it has is returned when the order ends.
+    /// The provider took money that does not count for the order, because the amount or the
+    /// [PaymentMode] differs, or the payment was closed. Any money that the provider still has is
+    /// returned when the order ends.
     record Rejected(String reason) implements Authorization {}
 
-    /// No money moves before the customer has done something at the provider's page, and comes back
-    /// to pay again.
+    /// The customer has to complete a step at the provider's page, and then pay again. No money
+    /// moves until then.
     record ActionRequired(URI url) implements Authorization {}
 
     /// This call has done nothing: the provider was not reached, or said that it is unavailable. It
@@ -178,10 +182,10 @@ public interface PaymentProvider {
             List<Dispute> disputes)
             implements Found {
 
-        /// What its money means for an attempt to pay; empty if it has none, or has reserved
-        /// another amount.
+        /// Returns what this intent means for an attempt to pay. Returns empty if the intent has no
+        /// money, or has only reserved money of another amount or currency.
         ///
-        /// @param expected the shop's
+        /// @param expected the shop's payment mode
         public Optional<Authorization> answerTo(Charge charge, PaymentMode expected) {
             if (money == Money.NONE) {
                 return Optional.empty();
@@ -226,7 +230,7 @@ public interface PaymentProvider {
             return new Dispute(id, next, amount, reason, respondBy, opened);
         }
 
-        /// For providers that give disputes no ids.
+        /// Makes up an id for a dispute, for providers that do not assign one.
         ///
         /// @param index among the payment's disputes, from 0
         public static String idAt(int index) {
@@ -255,14 +259,15 @@ public interface PaymentProvider {
                     Notice,
                     CardLookup {}
 
-    /// @param approved what the customer approved at the provider's page and has yet to be
-    ///   confirmed; null if the webhook is about something else
+    /// @param approved the token of a payment that the customer has approved at the provider's
+    ///   page, and that this service still has to confirm; null if the webhook is about something
+    ///   else
     record About(OrderId orderId, @Nullable PaymentToken approved) implements Notice {}
 
-    /// A payment is disputed. Its record may not show that.
+    /// A payment is disputed. The provider's record of the payment may not list the dispute.
     record DisputeOpened(OrderId orderId) implements Notice {}
 
-    /// About no payment of ours, or a change that needs no look.
+    /// The webhook is not about a payment of this shop, or reports a change that needs no action.
     record Irrelevant() implements Notice {}
 
     record BadSignature() implements Notice {}
@@ -271,7 +276,7 @@ public interface PaymentProvider {
         NONE,
         AUTHORIZED,
         CAPTURED,
-        /// Released or refunded, and the intent is closed.
+        /// The money was released or refunded, and the intent is closed.
         RETURNED
     }
 

@@ -22,11 +22,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How an order is paid: its money is authorised, the saga commits the stock, and only then is the
-/// money captured. [#confirmed] says what a late payment does.
+/// The rules for paying an order: its money is authorised, the saga commits the stock, and only
+/// then is the money captured. See [#confirmed] for payments that arrive late.
 public record PaymentRules(Order order, OrderBatch batch) {
 
-    /// Why an order cannot be paid now; empty if it can.
+    /// Returns why an order cannot be paid now, or empty if it can.
     public static Optional<Refusal> refusal(
             Order order, FulfilmentSettings fulfilment, Instant now) {
         if (order.status() != OrderStatus.NOTPAYED) {
@@ -43,17 +43,17 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 : Optional.empty();
     }
 
-    /// Sets the order to PAYING before any money moves. The order's lock decides between this, the
-    /// deadline, a cancellation and a second payment.
+    /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
+    /// with the deadline, a cancellation or a second payment.
     ///
-    /// @return leased for [PaymentSteps#pay]; empty if there is a [#refusal]
+    /// @return the payment, leased for [PaymentSteps#pay]; empty if there is a [#refusal]
     public Optional<Payment> start(PaymentToken token) {
         return refusal(order, batch.settings.fulfilment(), batch.now).isPresent()
                 ? Optional.empty()
                 : Optional.of(attempt(token));
     }
 
-    /// With nothing to pay, the payment begins at once.
+    /// Starts the payment of an order that costs nothing, without waiting for the customer.
     void startFree() {
         call(attempt(PaymentToken.NONE));
     }
@@ -72,7 +72,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Applies an answer of the provider.
     ///
     /// @param asked the payment as it was when the provider was called
-    /// @return false if the payment has moved on since; nothing has changed then
+    /// @return false if the payment's status or attempt has changed since; the answer is then
+    ///   ignored
     public boolean settle(Payment asked, Answer answer) {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         if (!payment.isSameAttemptAs(asked)) {
@@ -92,7 +93,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             case Released _ -> batch.payments.put(payment.released(now));
             case RefundDue(var amount) -> {
                 batch.payments.put(payment.leftToRefund(now));
-                // An order ends once, so its id names its last refund.
+                // An order ends only once, so its id can serve as the id of its final refund.
                 new RefundRules(order, batch).request(order.id().value(), amount);
             }
             case Unknown(var reason) -> {
@@ -105,7 +106,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Applies the provider's record of the payment, which was looked up after a webhook.
     ///
-    /// @return false if the provider has to report it again
+    /// @return false if the record cannot be applied yet, so that the provider has to repeat its
+    ///   webhook
     public boolean reported(Intent intent) {
         boolean hasEnded =
                 order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED;
@@ -114,39 +116,43 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 || confirmed(intent.amount(), intent.reference(), true);
     }
 
-    /// The provider has reserved or taken money, before or after the deadline. What counts is
-    /// whether the payment *began* in time: [#start] refuses a later one.
+    /// Applies the news that the provider has reserved or taken money, before or after the
+    /// deadline. A payment counts if it *began* before the deadline, and [#start] refuses to begin
+    /// one later.
     ///
-    /// @return false if the provider has to report it again
+    /// @return false if the news cannot be applied yet, so that the provider has to repeat its
+    ///   webhook
     private boolean confirmed(long amount, @Nullable String reference, boolean isTaken) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
-            // It began in time, so it counts however late it is. If the hold has expired meanwhile,
-            // the saga ends the order with STOCK_LOST, and the money goes back.
+            // The payment began in time, so it counts however late its confirmation is. If the hold
+            // has expired meanwhile, the saga ends the order with STOCK_LOST, and the money is
+            // returned.
             batch.payments.put(
                     payment.authorized(reference, isTaken ? batch.now : null, batch.now));
             order.authorize(batch.askAgainAt(), batch.now);
             batch.events.add(OrderEvents.authorized(order));
             return true;
         }
-        // The order has ended, and stays ended: the money goes back.
+        // From here on the order has already ended. It stays ended, and the money is returned.
         if (payment == null) {
             call(Payment.unasked(order.id(), amount, batch.settings.mode(), batch.now));
             return true;
         }
         if (payment.capturedAt() != null) {
-            // This money is known, and a refund returns it.
+            // This charge is already recorded, and a refund returns it.
             return true;
         }
         if (payment.status() == PaymentStatus.RETURNING) {
-            // The release under way may have looked before the money arrived.
+            // The call that is releasing the payment may have checked it before the money arrived.
             return false;
         }
         call(payment.returning(null, batch.now));
         return true;
     }
 
-    /// The customer may try again until the deadline.
+    /// Lets the customer try again after a failed payment, or ends the order if its deadline has
+    /// passed.
     private void failed(Payment payment, String reason) {
         if (order.isOverdue(batch.now)) {
             end(CancelReason.PAYMENT_TIMEOUT, reason);
@@ -156,7 +162,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// The stock is committed. A repeated outcome finds the payment CAPTURING, and changes nothing.
+    /// Starts the capture once the stock is committed. If the saga repeats its outcome, the payment
+    /// is already CAPTURING, and nothing changes.
     void capture() {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZED) {
@@ -178,10 +185,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.events.add(OrderEvents.ended(order, null));
     }
 
-    /// The order has ended. Even a failed payment is released: that closes the intent, so that a
-    /// late authorisation is refused.
+    /// Starts to return the money of an order that has ended. Even a failed payment is released,
+    /// because that closes the intent, and the provider then refuses a late authorisation.
     void giveBack(@Nullable String error) {
-        // An order that could never be paid has no payment to read.
+        // An order that never had a payment deadline has no payment, so the query is skipped.
         var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
         if (payment != null) {
             call(payment.returning(error, batch.now));

@@ -5,10 +5,11 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param answerTimeout how long a payment request waits for the capture before it is answered 202,
-///   and a request for more time for product-service
+/// @param answerTimeout how long a payment request waits for the capture before it is answered with
+///   202; also how long a request for more time to pay waits for product-service
 /// @param retryMin delay after the provider's first failure; doubled after each further one
-/// @param retryMax longest delay, and thus how long after its recovery a payment is settled
+/// @param retryMax the longest delay, and thus the longest time until a payment is retried after
+///   the provider has recovered
 /// @param chargeMin the smallest amount that the provider can charge, in minor units
 /// @param refundRetryDelay after the provider has refused a refund; six times as long after the
 ///   next refusal
@@ -22,7 +23,8 @@ public record PaymentSettings(
 
     private static final int DOUBLINGS_MAX = 20;
 
-    /// A coupon for all wines leaves only the delivery cost to pay.
+    /// Checks that the provider can charge the delivery cost alone. It is all that is left to pay
+    /// if a coupon covers the whole price of the wines.
     ///
     /// @throws InvalidSetting if it is too little to be charged
     void requireChargeable(long deliveryCost) {

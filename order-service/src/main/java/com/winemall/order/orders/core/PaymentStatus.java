@@ -4,15 +4,15 @@ package com.winemall.order.orders.core;
 public enum PaymentStatus {
     /// The provider is being asked to authorise it.
     AUTHORIZING,
-    /// Declined, or the provider was unavailable.
+    /// The attempt was declined or did not count, or the provider was unavailable.
     FAILED,
-    /// The money is reserved, or taken at once; the stock is to be committed.
+    /// The money is reserved, or was charged at once. The saga has to commit the stock next.
     AUTHORIZED,
     /// The stock is committed; the provider is being asked for the money.
     CAPTURING,
     CAPTURED,
     /// The order has ended; the money is being released.
     RETURNING,
-    /// Released, or left to a refund; no further authorisation is possible.
+    /// The money was released, or a refund is returning it. No further authorisation is possible.
     RETURNED
 }

@@ -19,7 +19,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The calls of the provider that each step of a payment takes. They are made outside any
+/// Makes the calls to the provider for each step of a payment. They are made outside any
 /// transaction, and [PaymentRules#settle] applies their answer. The provider recognises a repeated
 /// call by its key.
 public record PaymentSteps(
@@ -50,8 +50,9 @@ public record PaymentSteps(
                 : answer;
     }
 
-    /// An earlier attempt may have moved the money after we had given it up. The provider then
-    /// refuses another payment for the order.
+    /// Checks whether the order is paid although this attempt was declined. An earlier attempt may
+    /// have succeeded after this service gave up on it, and the provider then declines any further
+    /// payment for the order.
     private Authorization declinedUnlessPaid(Charge charge, Declined declined) {
         return switch (provider.find(charge)) {
             case Intent intent -> intent.answerTo(charge, mode).orElse(declined);
@@ -60,8 +61,8 @@ public record PaymentSteps(
         };
     }
 
-    /// The step of a payment that is due. An order that costs nothing takes the same way without
-    /// the provider.
+    /// Takes the next step of a payment that is due. An order that costs nothing goes through the
+    /// same steps, but the provider is not called.
     public Answer next(Payment payment) {
         return switch (payment.status()) {
             case AUTHORIZING -> payment.isFree() ? new Authorized(null) : recover(payment);
@@ -75,7 +76,8 @@ public record PaymentSteps(
 
     /// Finds out what became of an authorisation whose answer was lost.
     private Authorization recover(Payment asked) {
-        // The lost call may have stored a reference.
+        // The payment is read again, because the call whose answer was lost may have stored the
+        // provider's reference.
         var payment = payments.find(asked.orderId()).filter(asked::isSameAttemptAs).orElse(asked);
         return switch (provider.find(payment.charge())) {
             case Intent intent ->
@@ -92,9 +94,10 @@ public record PaymentSteps(
                 : authorizeAgain(payment);
     }
 
-    /// Under the same key, so that a first call which arrives late is the same one. What such a
-    /// call authorises after the provider has answered that it can do nothing now is found by the
-    /// next attempt, or released when the order ends.
+    /// Repeats the authorisation with the same idempotency key, so the provider treats a first call
+    /// that arrives late as the same call. That call may still reserve money after the repetition
+    /// was answered with [NotDone]. The next attempt then finds the money, or it is released when
+    /// the order ends.
     private Authorization authorizeAgain(Payment payment) {
         return clock.instant().isBefore(payment.authorizeUntil())
                 ? authorize(payment)
@@ -117,7 +120,8 @@ public record PaymentSteps(
         }
         return switch (provider.release(payment.charge())) {
             case Released released -> released;
-            // Without our knowledge, so perhaps another amount.
+            // This service did not know of the capture, so it looks up the amount, which may differ
+            // from the order's.
             case AlreadyCaptured _ ->
                     provider.find(payment.charge()) instanceof Intent intent
                             ? new RefundDue(intent.amount())
@@ -126,7 +130,7 @@ public record PaymentSteps(
         };
     }
 
-    /// Stored payments, outside any transaction.
+    /// Reads and updates stored payments outside any transaction.
     public interface Attempts {
 
         Optional<Payment> find(OrderId order);

@@ -3,7 +3,7 @@ package com.winemall.order.orders.core;
 /// The provider's token for a customer's card.
 public record PaymentToken(String value) {
 
-    /// Pays orders that cost nothing.
+    /// The placeholder token for orders that cost nothing.
     static final PaymentToken NONE = new PaymentToken("none");
 
     /// A token is a secret and must not appear in logs.

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// An order's stay in a store.
 ///
 /// @param code the customer shows it to collect the order
-/// @param collectBy afterwards the order is cancelled
+/// @param collectBy the time at which the order is cancelled if it has not been collected
 /// @param wrongCodes since the last pause
-/// @param pausedUntil no code is accepted before, because too many were wrong
+/// @param pausedUntil no code is accepted before this time, because too many codes were wrong
 /// @param collection absent until the order is collected
 public record Pickup(
         StoreId storeId,
@@ -27,7 +27,7 @@ public record Pickup(
         this(storeId, code, collectBy, 0, null, null);
     }
 
-    /// Zero if a code is accepted.
+    /// Returns how long codes are still refused, or zero if a code can be entered now.
     Duration pauseLeft(Instant now) {
         return pausedUntil == null || !now.isBefore(pausedUntil)
                 ? Duration.ZERO

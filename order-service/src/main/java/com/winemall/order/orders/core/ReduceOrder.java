@@ -26,13 +26,13 @@ public record ReduceOrder(
 
         record Reduced(Order order, Reduction reduction) implements Outcome {}
 
-        /// The request has no effect: its lines, or the whole order, were cancelled before; or
-        /// nothing was left, so the order has ended.
+        /// The request has created no reduction. Either its lines or the whole order were already
+        /// cancelled, or it cancelled all that was left, and the order has ended.
         record Settled(Order order) implements Outcome {}
 
         record NotPossible(Order order, String detail) implements Outcome {}
 
-        /// The order does not have these units, or not so much money is left.
+        /// The order does not have these units, or the amount is more than is left to refund.
         record TooMuch(String detail) implements Outcome {}
     }
 }

@@ -5,18 +5,18 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an order gave up at one time while it went on.
+/// The lines or the money that one request took out of an order.
 ///
-/// @param id also that of its refund
-/// @param orderVersion of the order afterwards
+/// @param id also the id of its refund
+/// @param orderVersion the order's version after the reduction
 /// @param removed units with their price and their share of the discount
 /// @param amount to be refunded, in minor units; 0 if the order was not paid yet
 /// @param retained what the removed units and their delivery had cost and is not refunded, in minor
 ///   units
 /// @param reason only staff read it
 /// @param message what staff wrote for the customer
-/// @param stockSettledAt when product-service had its units back
-/// @param dueAt when [ReductionRules#handleDue] is next
+/// @param stockSettledAt when product-service had taken the removed units back
+/// @param dueAt when [ReductionRules#handleDue] is called next
 public record Reduction(
         ReductionId id,
         OrderId orderId,

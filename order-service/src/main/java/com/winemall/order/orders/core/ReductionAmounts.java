@@ -6,19 +6,21 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param rest what the order costs afterwards
 /// @param refunded to the customer
-/// @param retained what the order no longer costs and is not refunded
+/// @param retained the part of the removed price that the shop keeps instead of refunding it
 record ReductionAmounts(Bill rest, long refunded, long retained) {
 
-    /// Cancelled lines are refunded if they were paid. The delivery cost stays.
+    /// Computes the amounts for cancelled lines, which are refunded if they were paid. The delivery
+    /// cost does not change.
     static ReductionAmounts ofCancellation(Bill before, Split split, boolean isPaid) {
         return new ReductionAmounts(
                 Bill.of(split.rest(), before.deliveryCost()), isPaid ? split.price() : 0, 0);
     }
 
-    /// The delivery cost is refunded with the last lines. An amount beyond the price lowers that of
-    /// the lines that are kept, and then the delivery cost.
+    /// Computes the amounts of a refund. The delivery cost is refunded together with the order's
+    /// last lines. If staff refund more than the removed lines cost, the excess first lowers the
+    /// price of the remaining lines, and then the delivery cost.
     ///
-    /// @param wanted null for the price
+    /// @param wanted the amount to refund; null to refund what the removed lines cost
     static ReductionAmounts ofRefund(Bill before, Split split, @Nullable Long wanted) {
         long deliveryCost = split.isEverything() ? 0 : before.deliveryCost();
         long price = split.price() + before.deliveryCost() - deliveryCost;

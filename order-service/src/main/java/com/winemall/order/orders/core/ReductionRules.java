@@ -41,7 +41,8 @@ public record ReductionRules(Order order, OrderBatch batch) {
         return reduce(split, amounts, why.note(), why.message());
     }
 
-    /// A repeated request without an idempotency key.
+    /// Returns whether all of these lines were removed before. This recognises a repeated request
+    /// that has no idempotency key.
     private boolean wereRemoved(List<OrderLine> lines) {
         return lines.stream()
                 .allMatch(wanted ->
@@ -96,8 +97,8 @@ public record ReductionRules(Order order, OrderBatch batch) {
         return new Outcome.Reduced(order, reduction);
     }
 
-    /// Nothing is left to send, so the order ends, and is refunded in full. It keeps its lines, and
-    /// the saga returns their stock.
+    /// Ends an order that has nothing left to send, and refunds it in full. The order keeps its
+    /// lines, and the saga returns their stock.
     private Outcome end(Split split, long rest, ReduceOrder wanted) {
         var lines =
                 order.lines().stream()
@@ -115,7 +116,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
                         add(split, amounts, wanted.reason(), wanted.message())
                                 .with(batch.now, null));
         order.setBill(amounts.rest(), batch.now);
-        // The words for the customer go with the refund.
+        // The cancellation has no message for the customer, because the refund carries it.
         new LockedOrder(order, batch)
                 .end(new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()));
         return new Outcome.Reduced(order, reduction);
@@ -146,7 +147,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
                 null);
     }
 
-    /// Publishes the reduction, and again until its stock is settled.
+    /// Publishes the reduction, and schedules a repetition for as long as its stock is not settled.
     private void askForStock(Reduction reduction) {
         boolean isSettled = reduction.isStockSettled();
         batch.reductions.put(
@@ -165,7 +166,8 @@ public record ReductionRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// The event of a reduction states what the order has left, so it settles earlier ones, too.
+    /// Marks the stock of all reductions up to this version as settled. The event of a reduction
+    /// states all that the order has left, so the answer to it also settles earlier reductions.
     void stockSettled(long orderVersion) {
         for (var reduction : batch.reductions.of(order)) {
             if (reduction.orderVersion() <= orderVersion && reduction.stockSettledAt() == null) {
@@ -175,7 +177,8 @@ public record ReductionRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// During a rolling update, the version before stores reductions without their refunds.
+    /// Requests the refund of a reduction that has none. During a rolling update, the previous
+    /// version of this service stores reductions without their refunds.
     private void requestMissingRefund(Reduction reduction) {
         refunds().request(reduction.id().value(), reduction.amount());
     }

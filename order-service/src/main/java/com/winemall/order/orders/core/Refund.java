@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// Money that a customer is to get back, and the rules for asking the provider. Pure: no clock and
 /// no I/O.
 ///
-/// @param id of its reduction; of its order, if it returns what was left when the order ended
+/// @param id the id of its reduction, or the id of its order if it returns the money that was left
+///   when the order ended
 /// @param amount in minor units
 /// @param attempt from 1; the next one begins only after the provider has refused this one
-/// @param error the provider's last reason for not making it
+/// @param error the provider's last reason for not making the refund
 /// @param settlement how staff paid it, in their words for the customer
 /// @param settledBy the name of that member of staff
 /// @param since when it got its state, or its attempt began
@@ -47,18 +48,19 @@ public record Refund(
         Instant since,
         @Nullable Instant dueAt) {
 
-    /// How long one instance has for a step: longer than the three calls that it may take.
+    /// One instance has this long for a step. It is longer than the three calls to the provider
+    /// that a step may take.
     public static final Duration LEASE = Duration.ofSeconds(20);
 
-    /// Payment companies limit the attempts to cancel a payment. What is left of that limit is for
-    /// staff.
+    /// Payment companies limit the number of attempts to cancel a payment. Automatic attempts stop
+    /// early, so that staff can still try again.
     private static final int ATTEMPTS_MAX = 3;
 
     private static final int RETRY_FACTOR = 6;
     private static final Duration POLL_MAX = Duration.ofHours(1);
 
-    /// A confirmed refund is looked at daily for this long, in case the webhook of its failure is
-    /// lost. Stripe reports a failure within weeks.
+    /// A confirmed refund is checked daily for this long, in case it fails later and the webhook
+    /// about that is lost. Stripe reports a failure within weeks.
     private static final Duration FAILS_WITHIN = Duration.ofDays(45);
 
     static Refund requested(UUID id, OrderId order, long amount, Instant now, Instant due) {
@@ -69,7 +71,7 @@ public record Refund(
     /// What the provider's record of the payment says about this refund.
     ///
     /// @param disputes of the payment, with what staff have recorded about them
-    /// @return empty if the provider has to be asked for it
+    /// @return empty if the refund still has to be requested from the provider
     Optional<RefundAnswer> answerIn(Intent intent, List<Dispute> disputes) {
         var made =
                 IntStream.rangeClosed(1, attempt)
@@ -83,7 +85,8 @@ public record Refund(
         if (failure.isEmpty() && state == RefundState.REFUNDED) {
             return Optional.of(new Refunded());
         }
-        // Disputes come before a failure: staff must not pay what the bank may return as well.
+        // A dispute takes precedence over a failure. Otherwise staff might pay a failed refund by
+        // hand, and the bank might return the same money.
         return answerOf(disputes, intent).or(() -> failure).or(() -> answerOf(intent.money()));
     }
 
@@ -108,24 +111,26 @@ public record Refund(
 
     private Optional<RefundAnswer> answerOf(Money money) {
         if (state == RefundState.FAILED) {
-            // Only staff begin another attempt.
+            // A failed refund stays failed until staff begin another attempt.
             return Optional.of(new RefundFailed(Objects.requireNonNull(error)));
         }
         return switch (money) {
             case NONE, AUTHORIZED -> Optional.of(new RefundFailed("no money is captured"));
-            // By staff, at the provider's own pages.
+            // Staff have already refunded the whole payment in the provider's dashboard.
             case RETURNED -> Optional.of(new Refunded());
             case CAPTURED -> Optional.empty();
         };
     }
 
-    /// Asks for less if staff have refunded the difference at the provider's own pages.
+    /// Creates the request to the provider. It asks for no more than the payment has left, because
+    /// staff may have refunded a part in the provider's dashboard.
     RefundRequest request(Intent intent) {
         long left = intent.amount() - intent.refunded();
         return new RefundRequest(name(attempt), Math.min(amount, left), left);
     }
 
-    /// Unique within the payment. Providers keep these names, so they must not change.
+    /// Returns the name of an attempt, which is unique within the payment. Providers store these
+    /// names, so their format must not change.
     private String name(int ofAttempt) {
         var first = id.equals(orderId.value()) ? "rest" : id.toString();
         return ofAttempt == 1 ? first : first + "-" + ofAttempt;
@@ -178,7 +183,7 @@ public record Refund(
         return moved(to, reason, now, now.plusMillis(delay));
     }
 
-    /// Staff have removed the cause of its failure.
+    /// Begins another attempt at once, after staff have removed the cause of the failure.
     Refund retried(Instant now) {
         return nextAttempt(null, now, now);
     }

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What the provider or staff do about the refunds of an order. The customer is told of a success,
-/// staff of a failure.
+/// Applies the provider's answers and the decisions of staff to the refunds of an order. The
+/// customer is told when a refund succeeds, and staff are told when it fails.
 public record RefundRules(Order order, OrderBatch batch) {
 
-    /// Has no effect if there is a refund with this id.
+    /// Requests a refund. This has no effect if a refund with this id exists.
     ///
     /// @param amount in minor units; 0 needs no refund
     void request(UUID id, long amount) {
@@ -23,20 +23,21 @@ public record RefundRules(Order order, OrderBatch batch) {
     }
 
     /// @param asked the refund as it was when the provider was called
-    /// @return empty if it has moved on since; nothing has changed then
+    /// @return empty if the refund's state or attempt has changed since; the answer is then ignored
     public Optional<Refund> answered(Refund asked, RefundAnswer answer) {
         return find(asked.id())
                 .filter(it -> it.state() == asked.state() && it.attempt() == asked.attempt())
                 .map(it -> change(it, it.after(answer, batch.settings.payments(), batch.now)));
     }
 
-    /// @return empty unless it had failed
+    /// @return empty if the refund is not in the state FAILED
     public Optional<Refund> retry(UUID id) {
         return failed(id).map(it -> change(it, it.retried(batch.now)));
     }
 
-    /// Records that staff have paid it. Only a refund that has failed can be settled: the provider
-    /// may still make any other. Nor can it during a dispute.
+    /// Records that staff have paid a refund in another way. Only a failed refund can be settled,
+    /// because the provider may still pay any other. No refund can be settled while a dispute is
+    /// open.
     ///
     /// @param words for the customer, about how it was paid
     /// @param by the name of the member of staff

@@ -1,14 +1,15 @@
 package com.winemall.order.orders.core;
 
-/// How far a refund is.
+/// The state of a refund.
 public enum RefundState {
-    /// The provider is to be asked: it has not answered yet, or has refused an earlier attempt.
+    /// The refund still has to be requested: the provider has not answered yet, or has refused an
+    /// earlier attempt.
     REQUESTED,
     /// The provider has accepted it, and the money is on its way.
     ACCEPTED,
-    /// Waits until a dispute of the payment is decided.
+    /// The refund waits until a dispute of the payment is decided.
     HELD,
-    /// The provider cannot make it. Staff try again, or settle it.
+    /// The provider cannot make the refund. Staff either try again, or pay it in another way.
     FAILED,
     /// The provider has confirmed it. The customer's bank can still send it back.
     REFUNDED,

@@ -11,9 +11,10 @@ import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/// The calls of the provider that a refund takes; [RefundRules#answered] applies their answer. The
-/// payment is looked up first, and the refund asked for only if the provider does not have it yet.
-/// So a repeated call pays once, also after the provider has forgotten its key.
+/// Makes the calls to the provider for a refund; [RefundRules#answered] applies their answer. The
+/// payment is looked up first, and the refund is requested only if the provider does not have it
+/// yet. A repeated call therefore never pays twice, even after the provider has forgotten its
+/// idempotency key.
 ///
 /// @param disputes stores the reported disputes of an order, and returns all that are known
 public record RefundSteps(
@@ -32,7 +33,7 @@ public record RefundSteps(
                 yield refund.answerIn(intent, disputed)
                         .orElseGet(() -> provider.refund(charge, refund.request(intent)));
             }
-            // The shop has other keys, or another provider, than when the order was paid.
+            // The shop has changed its keys or its provider since the order was paid.
             case NotKnown _ ->
                     refund.state() == RefundState.REFUNDED
                             ? new Refunded()

@@ -36,7 +36,7 @@ final class Rows<T> {
         return List.copyOf(rowsOf(order.id()).values());
     }
 
-    /// Of a table with at most one row for each order.
+    /// Returns the order's row, or null. It is meant for tables with at most one row per order.
     @Nullable T find(Order order) {
         var rows = of(order);
         return rows.isEmpty() ? null : rows.getFirst();

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The lines of an order in two parts. Each unit takes its share of the discount with it.
+/// The lines of an order, split into the removed units and the rest. Each unit keeps its share of
+/// the discount.
 ///
 /// @param rest has all lines of the order, some with a quantity of 0
 record Split(List<LineItem> removed, List<LineItem> rest) {
@@ -45,7 +46,7 @@ record Split(List<LineItem> removed, List<LineItem> rest) {
         return removed.stream().mapToLong(LineItem::price).sum();
     }
 
-    /// What the others cost, in minor units.
+    /// Returns what the remaining units cost, in minor units.
     long restPrice() {
         return rest.stream().mapToLong(LineItem::price).sum();
     }

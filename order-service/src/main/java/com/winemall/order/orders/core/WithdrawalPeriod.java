@@ -5,8 +5,9 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// When a customer can give wine back: from the shipment on, because the parcel may arrive long
-/// before staff record that. The legal period counts from the recorded receipt.
+/// The period in which a customer can give wine back. It begins with the shipment, because the
+/// parcel may arrive long before staff record its receipt. Its end is computed from the recorded
+/// receipt, as consumer law prescribes.
 ///
 /// @param end null until the receipt is recorded
 public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
@@ -15,7 +16,7 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
         if (order.status() != OrderStatus.DELIVERED && order.status() != OrderStatus.COLLECTED) {
             return new WithdrawalPeriod(order.status() == OrderStatus.SHIPPING, null);
         }
-        // Orders from before have no such time.
+        // Orders that an older version of this service stored have no time of receipt.
         var receivedAt = Objects.requireNonNullElse(order.receivedAt(), order.updatedAt());
         return new WithdrawalPeriod(true, law.withdrawalEnd(receivedAt));
     }

@@ -1,4 +1,4 @@
-/// More time to pay an order, while no other customer waits for its wine.
+/// Gives a customer more time to pay an order, as long as no other customer waits for its wine.
 @NullMarked
 package com.winemall.order.orders.extension;
 

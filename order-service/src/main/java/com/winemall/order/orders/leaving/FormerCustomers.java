@@ -24,11 +24,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Cancels what former customers have not paid or would have to collect, and ends their places in
-/// the queues of sale events. Paid parcels still reach them.
+/// Cancels the orders of former customers that are unpaid or would have to be collected, and
+/// removes these customers from the queues of releases. Paid orders for delivery are still sent.
 ///
-/// Deletes addresses and notes in their orders: of paid orders when the time is over for which
-/// contracts have to be kept, of others at once.
+/// It also deletes the addresses and notes in their orders. For paid orders, this happens when the
+/// retention period for contracts is over, and for other orders at once.
 @Component
 class FormerCustomers extends BatchListener<UserEvent> {
 
@@ -108,7 +108,8 @@ class FormerCustomers extends BatchListener<UserEvent> {
                 .update();
     }
 
-    /// For orders that were being paid when their customers left.
+    /// Cancels the orders that could not be cancelled when their customers left, because a payment
+    /// was under way.
     @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     void cancelOrders() {
         cancel(jdbc.sql(OPEN_ORDERS));

@@ -47,7 +47,8 @@ class JdbcOrderList implements OrderList {
              or strpos(lower(jsonb_path_query_array(lines, '$[*].name')::text), :text) > 0)
             """;
 
-    /// As [Order#isRefunded]; the version before does not set the column.
+    /// Is the SQL form of [Order#isRefunded]. The column alone is not enough, because the previous
+    /// version of this service does not set it.
     private static final String IS_REFUNDED =
             "(refunded or subtotal = 0 and status in ('SHIPPING', 'DELIVERED', 'COLLECTED'))";
 
@@ -84,8 +85,9 @@ class JdbcOrderList implements OrderList {
                 .list();
     }
 
-    /// The last number below which no order can appear any more: see V60. The sequence has to be
-    /// read first.
+    /// Returns the highest order number up to which no new order can appear, because no open
+    /// transaction can still commit one (see migration V60). The sequence must be read before the
+    /// locks.
     private int settled() {
         int last =
                 jdbc.sql("select last_value from customer_order_number")
@@ -149,8 +151,9 @@ class JdbcOrderList implements OrderList {
                                 Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
-    /// The status is a literal, so that PostgreSQL can use the partial index. Orders that match a
-    /// text are found first: PostgreSQL would look for them in all orders, oldest first.
+    /// Builds the condition of a search. The status is a literal, so that PostgreSQL can use the
+    /// partial index. A subquery finds the orders that match a text first; otherwise PostgreSQL
+    /// would scan all orders for them, oldest first.
     private static String where(Search search) {
         var filter =
                 (search.status() == null ? "true" : "status = '" + search.status() + "'")

@@ -75,8 +75,8 @@ class JdbcOrders implements Orders {
                 .list();
     }
 
-    /// Not joined to the orders: a statement that has waited for an order's lock would return the
-    /// payment from before its wait.
+    /// Reads the payments in a separate statement instead of a join. A join that has waited for an
+    /// order's lock would return the payment as it was before the wait.
     @Override
     public List<Payment> lockPayments(Set<OrderId> ids) {
         return jdbc.sql(

@@ -44,7 +44,7 @@ class JdbcRefunds implements Refunds {
     private static final String COLUMNS = TABLE.names();
     private static final RowMapper<Refund> ROW = new SimplePropertyRowMapper<>(Refund.class);
 
-    /// As the index `refund_open` has it.
+    /// This condition matches that of the partial index `refund_open`.
     private static final String OPEN = "state in ('REQUESTED', 'ACCEPTED', 'HELD', 'FAILED')";
 
     private static final String LISTED = OPEN + " and (:state::text is null or state = :state)";
@@ -55,7 +55,7 @@ class JdbcRefunds implements Refunds {
         this.jdbc = jdbc;
     }
 
-    /// Ordered by time.
+    /// Returns the refunds in the order in which they were requested.
     @Override
     public List<Refund> of(Set<OrderId> orders) {
         return jdbc.sql(

@@ -38,7 +38,8 @@ class JdbcUnpaidOrders implements UnpaidOrders {
                 .list();
     }
 
-    /// A separate statement: it has to see what the previous holder of the lock has committed.
+    /// This query is separate from the one that takes the lock, so that it sees what the previous
+    /// holder of the lock has committed.
     @Override
     public Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since) {
         return jdbc

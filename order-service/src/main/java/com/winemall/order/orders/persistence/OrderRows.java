@@ -39,7 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Orders as rows of `customer_order`.
 final class OrderRows {
 
-    /// Lines of older orders lack the newer fields.
+    /// Missing numbers are allowed, because the lines of older orders lack the newer fields.
     private static final JsonMapper JSON =
             JsonMapper.builder()
                     .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -230,7 +230,8 @@ final class OrderRows {
         return numbers == null ? List.of() : List.of(JSON.readValue(numbers, String[].class));
     }
 
-    /// The version before corrects a shipment without its `parcels`, which are then outdated.
+    /// Uses `parcels` only if it agrees with `tracking_number`. The previous version of this
+    /// service corrects a shipment without updating `parcels`, which is then outdated.
     private static @Nullable Shipment shipment(ResultSet row) throws SQLException {
         var carrier = row.getString("carrier");
         if (carrier == null) {

@@ -72,7 +72,8 @@ class CancellationController {
         if (body == null || body.lines() == null) {
             return cancelAll(caller, id, body == null ? new Cancellation(null, null, null) : body);
         }
-        // Not in the transaction, which would lock the order meanwhile.
+        // The wait happens before the transaction, which would otherwise keep the order locked
+        // during it.
         orders.find(new OrderId(id))
                 .filter(order ->
                         order.status() == OrderStatus.PENDING
@@ -124,7 +125,8 @@ class CancellationController {
     }
 
     /// @param reason only staff read it
-    /// @param message of staff for the customer, on the order's page and in the mail
+    /// @param message what staff write for the customer; it appears on the order's page and in the
+    ///   mail
     /// @param lines all if absent
     record Cancellation(
             @Nullable @Size(max = 500) String reason,

@@ -112,7 +112,7 @@ class RefundController {
 
     /// The refunds of an order, for its customer and for staff.
     ///
-    /// @param all also the refund of what was left when the order ended
+    /// @param all whether to include the refund of the money that was left when the order ended
     @Operation(summary = "List the refunds of an order")
     @GetMapping
     List<RefundView> refunds(
@@ -159,7 +159,8 @@ class RefundController {
             Instant requestedAt,
             @Nullable Instant refundedAt) {
 
-        /// Bottles that had cost nothing need no refund.
+        /// Shows a refund that was just requested. If its amount is 0, there is nothing to pay
+        /// back, so it is shown as refunded.
         static RefundView requested(Reduction reduction) {
             boolean isFree = reduction.amount() == 0;
             return new RefundView(

@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Staff read the orders of one customer, and place one for a customer who calls.
+/// Lets staff read the orders of one customer, and place an order for a customer who calls.
 @RestController
 @RequestMapping("/api/customers/{id}/orders")
 class CustomerOrderController {
@@ -47,7 +47,7 @@ class CustomerOrderController {
         this.age = age;
     }
 
-    /// Newest first.
+    /// Lists the customer's orders, the newest first.
     @Operation(summary = "List a customer's orders")
     @GetMapping
     PageOf<OrderView> list(@PathVariable UUID id, @Valid Paging paging) {
@@ -85,7 +85,8 @@ class CustomerOrderController {
         return earlier == null ? accepted : earlier;
     }
 
-    /// Staff cannot vouch for a caller's age: only the agency's check counts.
+    /// Checks that the customer may order. Staff cannot vouch for the age of a customer on the
+    /// phone; only the agency's age check counts.
     private void requireMayOrder(CustomerId customer, String authorization) {
         var member =
                 members.withIds(List.of(customer), authorization).stream()

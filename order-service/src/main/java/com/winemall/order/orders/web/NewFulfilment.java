@@ -26,10 +26,11 @@ public record NewFulfilment(
 
     public static final int NOTE_MAX = 200;
 
-    /// @param path of this object in the request's body, with a dot at its end if there is one
+    /// @param path the path of this object in the request's body, ending with a dot; empty if this
+    ///   object is the body
     /// @param home the shop's country
-    /// @throws ProblemException if it is incomplete, the shop does not offer it, or has no such
-    ///   store
+    /// @throws ProblemException if the request is incomplete, or the shop does not offer this
+    ///   fulfilment or has no such store
     public Fulfilment resolve(FulfilmentSettings settings, String home, String path) {
         if ((type == Fulfilment.Type.DELIVERY) != (address != null)) {
             throw ProblemException.invalid(
@@ -61,7 +62,7 @@ public record NewFulfilment(
         return ProblemException.invalid(field, "must be the id of a store in GET /api/stores");
     }
 
-    /// @param postalCode needed where the country has them
+    /// @param postalCode required in countries that have post codes
     /// @param country the shop's if absent
     @Schema(name = "NewAddress")
     public record Address(

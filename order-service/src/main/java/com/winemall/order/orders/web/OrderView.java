@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /// @param pickupCode for the customer of an order that is READY. Staff ask the customer for it.
 /// @param hold why it is not sent or handed over
 /// @param addressChangedAt when address or note were last changed after the payment
-/// @param packedAt from then on the address is final
+/// @param packedAt when the order was packed; the address cannot change after that
 /// @param refunded true if it was refunded in full after it had left the shop; else absent
 /// @param cancellationMessage what staff wrote for the customer when they cancelled it
-/// @param cancellationNote what they wrote for colleagues; in answers to staff only
+/// @param cancellationNote what staff wrote for their colleagues; in answers to staff only
 /// @param customerId in answers to staff only
 public record OrderView(
         OrderId id,
@@ -142,7 +142,8 @@ public record OrderView(
     }
 
     /// @param discount the line's share of the order's discount
-    /// @param shownPrice of one unit, if it was lower than the unit price when the customer ordered
+    /// @param shownPrice the price of one unit that the customer was shown; present only if it was
+    ///   lower than the unit price
     public record LineView(
             ProductId productId,
             @Nullable String name,

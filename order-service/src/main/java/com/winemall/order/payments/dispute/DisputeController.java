@@ -52,7 +52,7 @@ class DisputeController {
                 () -> disputes.count(orderId));
     }
 
-    /// Records what the bank has decided, where the provider does not tell it.
+    /// Records what the bank has decided, for providers that do not report it.
     @Operation(summary = "Record the bank's decision about a dispute")
     @PostMapping("/api/payments/disputes/{orderId}/decision")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -6,7 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Counted in the database, so all instances report the same value.
+/// The metric of open disputes. They are counted in the database, so all instances report the same
+/// value.
 @Component
 class DisputeGauges {
 

@@ -70,7 +70,8 @@ public final class ProviderClient {
         }
     }
 
-    /// If nothing was sent, nothing has happened, as with a 503.
+    /// Creates the reply for a call that got no answer. A request that was never sent had no
+    /// effect, so it is reported as a 503.
     private Reply withoutAnswer(boolean sent, Throwable cause) {
         var code = cause.getClass().getSimpleName();
         return new Reply(
@@ -93,8 +94,9 @@ public final class ProviderClient {
             return status == OK;
         }
 
-        /// Whether nothing has happened, and the same call may succeed later. A wrong key is not
-        /// the customer's fault, and an operator can correct it.
+        /// Returns whether the call had no effect, and may succeed if it is repeated later. That
+        /// includes a wrong API key, which is not the customer's fault and which an operator can
+        /// correct.
         public boolean isNotDone() {
             return switch (status) {
                 case UNAUTHORIZED, FORBIDDEN, TOO_EARLY, TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->

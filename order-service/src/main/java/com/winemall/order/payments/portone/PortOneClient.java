@@ -42,8 +42,8 @@ final class PortOneClient {
                         guard);
     }
 
-    /// PortOne answers 502 if the bank refuses, a declined card included. For the circuit breaker
-    /// that is an answer like any other.
+    /// PortOne answers 502 if the bank refuses, for example when a card is declined. This turns
+    /// such an answer into a 402, so that the circuit breaker does not count it as a failure.
     private static void readBankError(ClientHttpResponse response) throws IOException {
         var body = response.getBody().readAllBytes();
         var headers = response.getHeaders();
@@ -54,12 +54,14 @@ final class PortOneClient {
                         HttpStatus.BAD_GATEWAY, "bad gateway", headers, body, UTF_8);
     }
 
-    /// Letters and digits, and no more than 32: what all payment companies accept.
+    /// Returns the order's id without hyphens, because some payment companies accept only letters
+    /// and digits, and at most 32 of them.
     static String paymentId(OrderId order) {
         return order.toString().replace("-", "");
     }
 
-    /// Payments of earlier versions have the order's id with its hyphens.
+    /// Looks up the payment of an order. It also tries the order's id with hyphens, which earlier
+    /// versions of this service used as the payment's id.
     Reply payment(OrderId order) {
         var reply = payment(paymentId(order));
         return isUnknownPayment(reply) ? payment(order.toString()) : reply;
@@ -79,7 +81,7 @@ final class PortOneClient {
                         .body(body));
     }
 
-    /// Payments and refunds of a time, a page after the other.
+    /// Returns one page of the payments and refunds of a period.
     Reply events(Map<String, Object> query) {
         return http.send(it ->
                 it.get()
@@ -92,7 +94,7 @@ final class PortOneClient {
         return type(reply).equals("PAYMENT_NOT_FOUND");
     }
 
-    /// Whether the same call is being made already.
+    /// Returns whether PortOne is still processing a call with the same idempotency key.
     static boolean isUnderWay(Reply reply) {
         return type(reply).equals("IDEMPOTENCY_OUTSTANDING_REQUEST");
     }
@@ -101,7 +103,8 @@ final class PortOneClient {
         return reply.body().path("type").asString("");
     }
 
-    /// What the bank says to the customer, if it was the bank.
+    /// Returns the bank's message for the customer if the bank refused, and otherwise PortOne's
+    /// error type or status.
     static String reason(Reply reply) {
         var body = reply.body();
         return body.path("pgMessage")

@@ -28,9 +28,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// [PortOne](https://developers.portone.io/api/rest-v2), behind which are Toss Payments, KakaoPay
-/// and others. The customer approves a payment in its window; our confirmation charges it at once.
-/// Where a channel does not wait for that, the window has charged, and we check what it was.
+/// The adapter for [PortOne](https://developers.portone.io/api/rest-v2), which connects to Toss
+/// Payments, KakaoPay and others. The customer approves a payment in PortOne's window, and this
+/// service's confirmation charges it at once. Some channels charge without waiting for the
+/// confirmation; the adapter then checks what was charged.
 @Component
 @ConditionalOnProperty(name = "winemall.payments.provider.kind", havingValue = "PORTONE")
 class PortOneProvider implements PaymentProvider {
@@ -79,7 +80,7 @@ class PortOneProvider implements PaymentProvider {
                 SETTINGS + setting, value, "Copy it from PortOne's console, see docs/payments.md");
     }
 
-    /// Only a script can open the window, and that needs a page of the shop.
+    /// Sends the browser to a page of the shop, because only a script can open PortOne's window.
     @Override
     public Begun begin(Charge charge, URI returnTo) {
         var parameters = new HashMap<>(window);
@@ -87,10 +88,11 @@ class PortOneProvider implements PaymentProvider {
         return new PaymentPage(URI.create("/pay/" + charge.orderId()), parameters);
     }
 
-    /// PortOne refuses if currency, amount or channel are not what we expect. Its answer names none
-    /// of them, so the payment is looked up as well.
+    /// Confirms the payment. PortOne refuses if the currency, the amount or the channel differ from
+    /// those in the request. Its answer contains none of them, so the payment is looked up as well.
     ///
-    /// @param token of the window; the payment's own id if there is nothing to confirm
+    /// @param token the token from PortOne's window; the payment's own id if there is nothing to
+    ///   confirm
     @Override
     public Authorization authorize(Charge charge, PaymentToken token) {
         var id = PortOneClient.paymentId(charge.orderId());
@@ -119,7 +121,8 @@ class PortOneProvider implements PaymentProvider {
         if (reply.isNotDone()) {
             return new NotDone(reason(reply));
         }
-        // A confirmation is refused, too, if an earlier one has charged the customer.
+        // PortOne also refuses a confirmation if an earlier one has already charged the customer,
+        // so the payment is looked up.
         return reply.isRefused() && !isUnderWay(reply)
                 ? lookedUp(charge, new Declined(reason(reply)))
                 : new Unknown(reason(reply));
@@ -138,8 +141,8 @@ class PortOneProvider implements PaymentProvider {
         throw new IllegalStateException(charge.orderId() + " was charged when it was confirmed");
     }
 
-    /// There is nothing to close: PortOne charges only what we confirm. If a confirmation is still
-    /// under way, its webhook has the payment looked at again.
+    /// Only checks whether the payment was charged. PortOne reserves no money, so there is nothing
+    /// to release. If a confirmation is still under way, its webhook causes another check.
     @Override
     public Release release(Charge charge) {
         return switch (find(charge)) {
@@ -150,8 +153,9 @@ class PortOneProvider implements PaymentProvider {
         };
     }
 
-    /// PortOne refuses if more was cancelled since the caller looked. It repeats the answer to a
-    /// key for three hours, so the key changes with what is left.
+    /// PortOne refuses the refund if more was cancelled since the caller looked the payment up. It
+    /// repeats its answer to an idempotency key for three hours, so the key includes the amount
+    /// that is left.
     @Override
     public RefundAnswer refund(Charge charge, RefundRequest request) {
         var reply =
@@ -175,7 +179,7 @@ class PortOneProvider implements PaymentProvider {
             return new Unknown(reason(reply));
         }
         return switch (PortOneClient.type(reply)) {
-            // The next look at the payment shows what has changed.
+            // The payment has changed meanwhile. The retry looks it up first, and sees the change.
             case "CANCELLABLE_AMOUNT_CONSISTENCY_BROKEN", "PAYMENT_ALREADY_CANCELLED" ->
                     new Unknown(reason(reply));
             // The payment company may be busy, or lack the money until its next settlement.
@@ -217,7 +221,7 @@ class PortOneProvider implements PaymentProvider {
                 items.size() < EVENTS_MAX ? null : items.getLast().path("cursor").asString());
     }
 
-    /// Empty if the payment is none of an order.
+    /// Returns empty if the payment does not belong to an order of this shop.
     private Optional<LedgerEntry> entry(JsonNode event) {
         return PortOneRecords.orderId(event)
                 .map(order -> {
@@ -226,7 +230,8 @@ class PortOneProvider implements PaymentProvider {
                         return new LedgerEntry(
                                 order, Money.CAPTURED, amount, 0, PortOneRecords.mode(event));
                     }
-                    // The event does not say what earlier refunds left.
+                    // The event does not say how much was refunded in total, so the payment is
+                    // looked up.
                     return switch (find(new Charge(order, amount, 1, null))) {
                         case Intent it -> it.entry(order);
                         case NotKnown _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode);
@@ -249,7 +254,8 @@ class PortOneProvider implements PaymentProvider {
                                         new About(
                                                 order,
                                                 new PaymentToken(PortOneClient.paymentId(order)));
-                                // A payment that was cancelled in part lists no disputes.
+                                // This needs its own notice, because the record of a partly
+                                // cancelled payment lists no disputes.
                                 case "Transaction.DisputeCreated" -> new DisputeOpened(order);
                                 default -> new About(order, null);
                             })

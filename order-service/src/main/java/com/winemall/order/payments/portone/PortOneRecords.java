@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 /// What PortOne's records of a payment mean. Its amounts are in minor units by ISO 4217.
 final class PortOneRecords {
 
-    /// A cancellation's reason is this and the name of its request.
+    /// The reason of a cancellation consists of this prefix and the name of the refund request.
     static final String REFUND = "refund ";
 
     private static final Pattern WITHOUT_HYPHENS =
@@ -31,7 +31,7 @@ final class PortOneRecords {
 
     private PortOneRecords() {}
 
-    /// @return empty if it is not decided yet where its money is
+    /// @return empty if the payment's status does not tell yet whether money was taken
     static Optional<Intent> intent(JsonNode payment) {
         return money(payment)
                 .map(money -> {
@@ -57,14 +57,16 @@ final class PortOneRecords {
         };
     }
 
-    /// @param payment or an event of one
+    /// @param payment a payment, or an event about a payment
     static PaymentMode mode(JsonNode payment) {
         return new PaymentMode(
                 payment.path("currency").asString(""),
                 !payment.path("channel").path("type").asString("").equals("LIVE"));
     }
 
-    /// Earlier versions repeated a failed cancellation under the same name.
+    /// Returns the refunds by their names. Earlier versions of this service repeated a failed
+    /// cancellation under the same name, so a name may occur twice; the one that did not fail
+    /// counts.
     private static Map<String, RefundAnswer> refunds(JsonNode payment) {
         return payment.path("cancellations")
                 .valueStream()
@@ -84,8 +86,8 @@ final class PortOneRecords {
         };
     }
 
-    /// PortOne tells neither the amount nor the deadline. Nor does it tell who has won, so a
-    /// resolved dispute stays open until staff record that.
+    /// PortOne reports neither the amount of a dispute nor its deadline. It does not report who has
+    /// won either, so a resolved dispute stays open until staff record the decision.
     private static List<Dispute> disputes(JsonNode listed, long amount) {
         return IntStream.range(0, listed.size())
                 .mapToObj(index ->
@@ -100,7 +102,8 @@ final class PortOneRecords {
                 .toList();
     }
 
-    /// The store may take other payments than the shop's.
+    /// Returns empty if the payment's id is not an order id. The PortOne store may also take
+    /// payments that are not from this shop.
     static Optional<OrderId> orderId(JsonNode node) {
         var id =
                 WITHOUT_HYPHENS

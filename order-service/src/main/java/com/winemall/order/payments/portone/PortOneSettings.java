@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Access to PortOne. What has no default is in its console, and payments by PortOne do not start
-/// without it.
+/// The settings for PortOne. Its console shows the secrets, the store's id and the channel's key.
+/// If PortOne is the provider, the service does not start without them.
 ///
 /// @param timeLimit for one call; after it the payment's state is unknown
 /// @param channelKey of a channel with manual confirmation
 /// @param payMethod what its window offers: `CARD`, or `EASY_PAY` for a wallet's own channel
-/// @param cashReceipt the kind that the window is told, for companies that demand one; others
-///   refuse it
+/// @param cashReceipt the kind of cash receipt that is passed to the window. Some payment companies
+///   require it, and others refuse it.
 @ConfigurationProperties("winemall.payments.portone")
 record PortOneSettings(
         @DefaultValue("https://api.portone.io") String url,
@@ -26,9 +26,9 @@ record PortOneSettings(
         @Nullable CashReceipt cashReceipt) {
 
     enum CashReceipt {
-        /// For the customer's phone number (소득공제).
+        /// The receipt is issued for the customer's phone number (소득공제).
         PERSONAL,
-        /// For no person (자진 발급).
+        /// The receipt is issued without naming a person (자진 발급).
         ANONYMOUS
     }
 }

@@ -40,7 +40,7 @@ record PaymentDifference(
 
     /// Compares a payment with the provider's record of it.
     ///
-    /// Test payments are left out once the shop is live, and real ones while it is tried out: the
+    /// A live shop ignores test payments, and a shop in trial mode ignores real ones, because the
     /// provider's keys reach only one kind.
     ///
     /// @param theirs null if the provider has none
@@ -82,7 +82,8 @@ record PaymentDifference(
                 entry.amount());
     }
 
-    /// The provider may have done what we have not stored yet.
+    /// Returns whether both records agree. It allows for steps that the provider has taken and that
+    /// this service has not stored yet.
     private static boolean agree(Payment ours, LedgerEntry entry) {
         var money = entry.money();
         boolean sameAmount = entry.amount() == ours.amount();
@@ -100,12 +101,13 @@ record PaymentDifference(
                                             : Money.CAPTURED);
             case CAPTURING -> sameAmount && money != Money.NONE;
             case CAPTURED -> sameAmount && capturedAlike(ours, entry);
-            // Where nothing was charged, some providers have nothing to close.
+            // If nothing was charged, some providers have no intent to close, and report no money.
             case RETURNED -> money == Money.RETURNED || money == Money.NONE;
         };
     }
 
-    /// A refund may be on its way to the provider; once everything is refunded, it says so.
+    /// Compares a captured payment. The provider may have refunded less than this service has,
+    /// because a refund may still be on its way. It reports RETURNED once everything is refunded.
     private static boolean capturedAlike(Payment ours, LedgerEntry entry) {
         return entry.refunded() <= ours.refunded()
                 && (entry.money() == Money.CAPTURED

@@ -18,7 +18,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Differences that the last comparison found, and whose turn it is to compare.
+/// Stores the differences that the last comparison found, and lets one instance at a time claim the
+/// next comparison.
 @Repository
 class PaymentDifferences {
 
@@ -82,7 +83,7 @@ class PaymentDifferences {
                 .set();
     }
 
-    /// Those of the latest orders first.
+    /// Lists the differences, those of the newest orders first.
     ///
     /// @param after the list starts behind this order; null for the start
     List<Listed> list(@Nullable UUID after, long offset, int size) {

@@ -40,13 +40,15 @@ class ProviderLedger implements Comparison {
     /// Bounds how many payments are compared at once.
     private static final Duration SLICE = Duration.ofMinutes(10);
 
-    /// The provider notes a change at another moment than we do.
+    /// The provider's ledger is read with this margin, because the provider records a change at a
+    /// slightly different time than this service.
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
     /// More recent changes may be visible on one side only.
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    /// Money only goes one way: from reserved to taken to returned.
+    /// Picks the later of two entries of one payment. Money only moves from reserved to taken to
+    /// returned, so the later entry is the one that is further along.
     private static final BinaryOperator<LedgerEntry> LATER =
             BinaryOperator.maxBy(
                     Comparator.comparing(LedgerEntry::money)
@@ -94,7 +96,8 @@ class ProviderLedger implements Comparison {
         }
     }
 
-    /// The differences among payments that changed in this time, here or there.
+    /// Returns the differences among the payments that changed in this period, in this service or
+    /// at the provider.
     ///
     /// @throws LedgerUnavailable if the provider does not answer
     List<PaymentDifference> differences(Instant from, Instant until) {
@@ -109,7 +112,8 @@ class ProviderLedger implements Comparison {
                     confirm(order, entry).ifPresent(it -> found.put(order, it));
                 }
             });
-            // What is left has changed here only.
+            // The remaining payments have changed in this service, but are not in this part of the
+            // ledger.
             ours.keySet()
                     .forEach(order -> confirm(order, null).ifPresent(it -> found.put(order, it)));
         }
@@ -127,9 +131,11 @@ class ProviderLedger implements Comparison {
         return entries;
     }
 
-    /// Asks both sides about one payment.
+    /// Reads one payment again from the database and from the provider, and returns the difference
+    /// if there still is one.
     ///
-    /// @param entry the provider's record, if it was read before and cannot be looked up
+    /// @param entry the ledger's entry, which is used if the provider's lookup does not find the
+    ///   payment
     Optional<PaymentDifference> confirm(OrderId order, @Nullable LedgerEntry entry) {
         var payment = payments.find(order).orElse(null);
         if (payment != null
@@ -137,7 +143,8 @@ class ProviderLedger implements Comparison {
                         || payment.updatedAt().isAfter(clock.instant().minus(GRACE)))) {
             return Optional.empty();
         }
-        // Before the provider is asked: a refund may be confirmed in between.
+        // The refunds are read before the provider is asked, because one may be confirmed between
+        // the two reads.
         long notRefunded = notRefundedByProvider(order);
         var latest =
                 find(payment == null ? new Charge(order, 0, 1, null) : payment.charge())
@@ -154,8 +161,8 @@ class ProviderLedger implements Comparison {
                 : PaymentDifference.between(order, payment, latest, mode);
     }
 
-    /// What the provider keeps of an order's refunds: those on their way, and those that reached
-    /// the customer in another way.
+    /// Returns the sum of an order's refunds that the provider has not paid out: those that are
+    /// still open, and those that reached the customer in another way.
     private long notRefundedByProvider(OrderId order) {
         return refunds.of(Set.of(order)).stream()
                 .filter(refund -> refund.state() != RefundState.REFUNDED)

@@ -43,7 +43,8 @@ public class Reconciliation {
         this.clock = clock;
     }
 
-    /// If this instance crashes meanwhile, another one starts again after an hour.
+    /// Runs the comparison if it is due. If this instance crashes during it, another instance
+    /// starts it again after an hour.
     @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
     public void reconcileIfDue() {
         var now = clock.instant();
@@ -65,7 +66,8 @@ public class Reconciliation {
         for (var difference : ledger.differences(now.minus(settings.window()), now)) {
             found.put(difference.orderId(), difference);
         }
-        // Earlier ones may be about payments from before the window.
+        // Differences from earlier runs are checked again, because their payments may be older than
+        // the window.
         for (var order : differences.orders()) {
             if (!found.containsKey(order)) {
                 ledger.confirm(order, null).ifPresent(it -> found.put(order, it));

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Sees each refund through at the provider.
+/// Calls the provider for each refund that is due, until the refund is finished.
 @Component
 class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds, OrderBatchListener {
 

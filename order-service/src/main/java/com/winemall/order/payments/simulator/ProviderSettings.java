@@ -10,8 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// `resilience4j`.
 ///
 /// @param timeLimit for one call; after it the payment's state is unknown
-/// @param webhookSecret key of its signatures: `whsec_` and the key in base64; without it none is
-///   valid
+/// @param webhookSecret the key of the webhooks' signatures: `whsec_` and the key in base64.
+///   Without it, all webhooks are refused.
 @ConfigurationProperties("winemall.payments.provider")
 record ProviderSettings(
         @DefaultValue("http://127.0.0.1:8091") String url,

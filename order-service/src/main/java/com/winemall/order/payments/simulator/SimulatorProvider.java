@@ -147,7 +147,8 @@ class SimulatorProvider implements PaymentProvider {
         var body = Map.of("amount", request.amount(), "name", request.name());
         var reply = post(charge, "refund", charge.key("refund") + "/" + request.name(), body);
         if (reply.isDone()) {
-            // A refund of an earlier version is answered as it was then, without its name.
+            // The provider repeats its first answer. For a refund from an earlier version, that
+            // answer does not contain the refund's name.
             return refunds(reply.body()).getOrDefault(request.name(), new Refunded());
         }
         if (!reply.isRefused()) {

@@ -10,8 +10,9 @@ import java.util.Set;
 /// currencies](https://docs.stripe.com/currencies) of September 2026.
 final class StripeAmounts {
 
-    /// Stripe lists UGX here, too, but wants it with two decimals that are 0, as it does ISK. HUF
-    /// and TWD are whole numbers for payouts only.
+    /// The currencies whose amounts have no decimals at Stripe. Stripe's list also has UGX, but
+    /// Stripe expects it with two decimals that are 0, like ISK. HUF and TWD are whole numbers only
+    /// in payouts.
     private static final Set<String> ZERO_DECIMAL =
             Set.of(
                     "BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND",
@@ -19,8 +20,8 @@ final class StripeAmounts {
 
     private StripeAmounts() {}
 
-    /// @throws InvalidSetting if Stripe cannot charge each amount of the currency: MGA, and those
-    ///   with three decimals
+    /// @throws InvalidSetting if the currency has a smaller unit than Stripe can charge, as MGA and
+    ///   the currencies with three decimals do
     static void requireChargeable(String currency) {
         if (extraDigits(currency) < 0) {
             throw new InvalidSetting(

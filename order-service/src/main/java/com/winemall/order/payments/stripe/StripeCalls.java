@@ -21,13 +21,13 @@ import java.net.ConnectException;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/// Calls Stripe by its own client.
+/// Calls Stripe through its own client library.
 final class StripeCalls {
 
     private static final int CONNECT_TIMEOUT = 500;
 
     static {
-        // The client would write a file with an id into the home directory.
+        // With telemetry, the client would write a file with an id into the home directory.
         Stripe.enableTelemetry = false;
     }
 
@@ -41,7 +41,8 @@ final class StripeCalls {
                         .setApiBase(settings.url())
                         .setConnectTimeout(CONNECT_TIMEOUT)
                         .setReadTimeout((int) settings.timeLimit().toMillis())
-                        // Payments are retried from the database.
+                        // The client does not retry, because this service retries payments from the
+                        // database.
                         .setMaxNetworkRetries(0)
                         .build()
                         .v1();
@@ -53,7 +54,8 @@ final class StripeCalls {
         T send(V1Services stripe) throws StripeException;
     }
 
-    /// @return the payment's state, also if Stripe refused because of it
+    /// @return the PaymentIntent; also if Stripe refused the call and sent the PaymentIntent with
+    ///   its error
     PaymentIntent intent(Call<PaymentIntent> call) {
         try {
             return send(call);
@@ -78,8 +80,8 @@ final class StripeCalls {
         }
     }
 
-    /// A refusal is an answer, too, and thrown later: declined cards must not open the circuit
-    /// breaker.
+    /// Makes the call inside the circuit breaker. A refusal is thrown only later, by the returned
+    /// supplier, because declined cards must not open the circuit breaker.
     private <T> Supplier<T> answer(Call<T> call) {
         try {
             var answer = call.send(stripe);
@@ -105,7 +107,7 @@ final class StripeCalls {
                         guard.keyRefused(e.getStatusCode());
                         yield new NotDone(reason);
                     }
-                    // The same call is under way.
+                    // Stripe is still processing a call with the same idempotency key.
                     case IdempotencyException _ -> new Unknown(reason);
                     default -> new Declined(reason);
                 };
@@ -124,12 +126,13 @@ final class StripeCalls {
             this.authorization = authorization;
         }
 
-        /// What it means for an authorisation.
+        /// Returns what this failure means if the call was an authorisation.
         Authorization authorization() {
             return authorization;
         }
 
-        /// Whether Stripe has no such object. Live keys do not reach what test keys made.
+        /// Returns whether Stripe has no such object. That also happens if live keys ask for an
+        /// object that test keys created.
         boolean isMissing() {
             return reason().equals("resource_missing");
         }

@@ -24,11 +24,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What Stripe's events say, in webhooks and in its list of them. They have the form of the API
-/// version that the account is set to, so only fields that all versions have are read.
+/// Reads Stripe's events, from webhooks and from its list of events. Their format depends on the
+/// API version of the Stripe account, so only fields that all versions have are read.
 final class StripeEvents {
 
-    /// Noted in Stripe's PaymentIntent and refunds, and by Stripe in its charge.
+    /// The metadata key of the order's id. This service sets it on PaymentIntents and refunds, and
+    /// Stripe copies it to the charge.
     static final String ORDER = "order_id";
 
     private static final String AUTHORIZED = "payment_intent.amount_capturable_updated";
@@ -65,7 +66,8 @@ final class StripeEvents {
                         .map(aboutIntent)
                         .orElseGet(Irrelevant::new);
             }
-            // The customer has approved it at the bank's page, and may not come back.
+            // The customer may have approved the payment at the bank's page and never return to the
+            // shop, so the webhook confirms it.
             var approved =
                     event.path("type").asString("").equals(AUTHORIZED)
                             ? new PaymentToken(object.path("id").asString(""))
@@ -81,7 +83,8 @@ final class StripeEvents {
     }
 
     /// @param object a PaymentIntent or a charge
-    /// @return empty if it is none of an order
+    /// @return empty if the object does not belong to an order of this shop, or its status is
+    ///   undecided
     static Optional<LedgerEntry> entry(String object) {
         var json = JSON.readTree(object);
         var money =
@@ -123,7 +126,8 @@ final class StripeEvents {
         return orderId(object.path("metadata").path(ORDER).asString(""));
     }
 
-    /// The account may take other payments than the shop's.
+    /// Returns empty if the text is not an order id. The Stripe account may also take payments that
+    /// are not from this shop.
     static Optional<OrderId> orderId(String noted) {
         try {
             return Optional.of(new OrderId(UUID.fromString(noted)));

@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/// [Stripe](https://docs.stripe.com/api). The customer's browser gives the card to Stripe, and we
-/// authorise our amount with it. Stripe's own payment page is not used: it authorises by itself,
-/// and stays open for half an hour at least, which is longer than the order holds its wine.
+/// The adapter for [Stripe](https://docs.stripe.com/api). The customer's browser sends the card to
+/// Stripe, and this service authorises the order's amount with it. Stripe's own payment page is not
+/// used, because it authorises by itself, and stays open for at least half an hour, which is longer
+/// than an order holds its wine.
 ///
-/// An order has one open PaymentIntent. If the order's total changes, that is cancelled before the
-/// next one is made.
+/// An order has one open PaymentIntent. If the order's total changes, that PaymentIntent is
+/// cancelled before the next one is created.
 @Component
 @ConditionalOnProperty(name = "winemall.payments.provider.kind", havingValue = "STRIPE")
 class StripeProvider implements PaymentProvider {
@@ -83,7 +84,7 @@ class StripeProvider implements PaymentProvider {
                 SETTINGS + setting, value, "Copy it from Stripe's dashboard, see docs/payments.md");
     }
 
-    /// Only a script can ask for the card, and that needs a page of the shop.
+    /// Sends the browser to a page of the shop, because only Stripe's script can ask for the card.
     @Override
     public Begun begin(Charge charge, URI returnTo) {
         return new PaymentPage(
@@ -118,8 +119,9 @@ class StripeProvider implements PaymentProvider {
         }
     }
 
-    /// Cancels the PaymentIntent of an earlier attempt if it has another amount. The customer may
-    /// still be at the bank's page for it, or the card may be authorised already.
+    /// Returns whether the PaymentIntent of an earlier attempt is used again. If it has another
+    /// amount, it is cancelled, because the customer may still be approving it at the bank's page,
+    /// or the card may be authorised already.
     private boolean isKept(String id, Charge charge) {
         var earlier = look(id).orElse(null);
         if (earlier == null) {
@@ -206,7 +208,8 @@ class StripeProvider implements PaymentProvider {
 
     @Override
     public Release release(Charge charge) {
-        // No card is authorised before the id is stored.
+        // A card is authorised only after the PaymentIntent's id is stored, so without an id there
+        // is nothing to release.
         if (charge.reference() == null) {
             return new Released();
         }
@@ -244,7 +247,8 @@ class StripeProvider implements PaymentProvider {
             }
             return switch (e.reason()) {
                 case "charge_not_refundable", "resource_missing" -> new RefundFailed(e.reason());
-                // Also if it is disputed or refunded: the next attempt looks at the payment first.
+                // This includes a payment that is disputed or already refunded. The next attempt
+                // looks the payment up first, and finds that out.
                 default -> new RefundRefused(e.reason());
             };
         }

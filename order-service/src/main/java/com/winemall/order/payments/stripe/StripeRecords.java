@@ -21,7 +21,7 @@ import java.util.Objects;
 /// What Stripe's records of a payment mean.
 final class StripeRecords {
 
-    /// Noted in a refund: the name of its request.
+    /// The metadata key under which a refund stores the name of its request.
     static final String PART = "part";
 
     private StripeRecords() {}
@@ -32,7 +32,8 @@ final class StripeRecords {
         if (money == null) {
             return new Unknown(intent.getStatus());
         }
-        // Stripe also calls an authorisation refunded that was released.
+        // Only a captured payment's charge is read, because Stripe also reports a released
+        // authorisation as refunded.
         var paid = money == Money.CAPTURED ? intent.getLatestChargeObject() : null;
         long refunded = paid == null ? 0 : paid.getAmountRefunded();
         Map<String, RefundAnswer> refunds = new HashMap<>();
@@ -68,7 +69,7 @@ final class StripeRecords {
     }
 
     private static Dispute dispute(com.stripe.model.Dispute dispute) {
-        // Stripe adds statuses; one that is not known holds the order.
+        // Stripe may add statuses. An unknown status counts as open, so the order stays on hold.
         var status =
                 switch (dispute.getStatus()) {
                     case "won", "warning_closed" -> DisputeStatus.CLOSED;
@@ -80,7 +81,7 @@ final class StripeRecords {
                     case "lost" -> DisputeStatus.LOST;
                     default -> DisputeStatus.OPEN;
                 };
-        // It is 0 if the bank accepts no evidence.
+        // The deadline is 0 if the bank accepts no evidence.
         var dueBy = dispute.getEvidenceDetails().getDueBy();
         return new Dispute(
                 dispute.getId(),

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Access to Stripe. Payments by Stripe do not start without what has no default.
+/// The settings for Stripe. If Stripe is the provider, the service does not start without the
+/// settings that have no default.
 ///
 /// @param timeLimit for one call; after it the payment's state is unknown
 @ConfigurationProperties("winemall.payments.stripe")

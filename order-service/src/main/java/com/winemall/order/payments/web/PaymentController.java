@@ -64,8 +64,8 @@ class PaymentController {
         this.payers = payers;
     }
 
-    /// Says where the customer's browser goes to pay. What is charged is the order's total,
-    /// whatever amount the browser comes back with.
+    /// Returns the page at which the customer pays. The order's total is charged, whatever amount
+    /// the browser comes back with.
     @Operation(summary = "Begin a payment at the provider's page")
     @PostMapping("/api/orders/{id}/payment-sessions")
     @ResponseStatus(HttpStatus.CREATED)

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Looks after a payment that the provider has reported. The report is only a reason to ask: a
-/// forged or repeated one changes nothing.
+/// Handles a webhook about a payment. The webhook only prompts this service to ask the provider, so
+/// a forged or repeated one changes nothing.
 @Component
 class PaymentNoticeHandler {
 
@@ -59,7 +59,8 @@ class PaymentNoticeHandler {
         this.clock = clock;
     }
 
-    /// @return whether it is settled; if not, the provider should report it again
+    /// @return whether the webhook was handled completely; if not, the provider should send it
+    ///   again
     boolean handle(About notice) {
         var order = orders.find(notice.orderId()).orElse(null);
         if (order == null) {
@@ -74,7 +75,7 @@ class PaymentNoticeHandler {
         return approved == null || order.status() == OrderStatus.PAYING || pay(order, approved);
     }
 
-    /// @return whether it is settled
+    /// @return whether the webhook was handled completely
     boolean handle(DisputeOpened notice) {
         if (!handle(new About(notice.orderId(), null))) {
             return false;
@@ -85,7 +86,7 @@ class PaymentNoticeHandler {
         return true;
     }
 
-    /// As if the customer's browser had come back with the token.
+    /// Pays the order as if the customer's browser had come back with the token.
     private boolean pay(Order order, PaymentToken approved) {
         var outcome = paying.handle(new PayOrder(order.id(), order.customerId(), approved));
         log.atInfo()
@@ -94,7 +95,8 @@ class PaymentNoticeHandler {
                 .log("approved payment confirmed after the provider's report");
         return switch (outcome) {
             case PayOrder.Outcome.Busy _ -> false;
-            // The window may have charged by itself. The next report finds the order paid, or
+            // The provider's window may have charged the customer anyway. Unless a payment is under
+            // way, the provider is asked to repeat the webhook, which then finds the order paid or
             // ended.
             case PayOrder.Outcome.Refusal refusal -> refusal.order().status() == OrderStatus.PAYING;
             default -> true;

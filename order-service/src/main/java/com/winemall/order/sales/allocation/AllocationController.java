@@ -58,7 +58,8 @@ class AllocationController {
         this.clock = clock;
     }
 
-    /// What the customer was offered, newest first, also after the end.
+    /// Lists the allocations that were offered to the customer, the newest first, including those
+    /// that have ended.
     @Operation(summary = "List the customer's shares of allocations")
     @GetMapping("/me")
     List<OwnAllocation> mine(Caller caller) {
@@ -126,7 +127,7 @@ class AllocationController {
     }
 
     /// @param price of one unit in minor units
-    /// @param calledOff the merchant's words, if the allocation was called off
+    /// @param calledOff the merchant's message, if the allocation was cancelled
     record OwnAllocation(
             EventId eventId,
             String name,

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An allocation as staff see it.
 ///
-/// @param available units there were when too many were requested
+/// @param available the units that product-service has for the allocation; present only if they are
+///   too few
 /// @param totals absent in lists
 record AllocationView(
         EventId id,
@@ -45,9 +46,11 @@ record AllocationView(
                 holdings == null ? null : AllocationTotals.of(allocation, holdings));
     }
 
-    /// In units, without orders that have ended.
+    /// The totals of an allocation. They count units, except for `customers`, and leave out orders
+    /// that have ended.
     ///
-    /// @param free what staff can give; once it is closed, what no order has
+    /// @param free the units that staff can still give away; after the end, the units that no order
+    ///   has
     record AllocationTotals(
             int customers,
             int listed,

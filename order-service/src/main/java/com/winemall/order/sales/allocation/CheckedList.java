@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// A merchant's list, with the member of each row or what is wrong with it.
 record CheckedList(List<CheckedRow> rows) {
 
-    /// Each change that staff make to an allocation reads its whole list.
+    /// The list is limited, because each change that staff make to an allocation reads all of it.
     static final int ROWS_MAX = 5_000;
 
     private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,64}@[!-~]{1,189}");
@@ -68,7 +68,8 @@ record CheckedList(List<CheckedRow> rows) {
         if (member == null) {
             return Fault.NO_MEMBER;
         }
-        // Anybody can sign up with another person's address.
+        // An unconfirmed address does not count, because a person can sign up with another person's
+        // address.
         if (!member.emailConfirmed()) {
             return Fault.NOT_CONFIRMED;
         }

@@ -107,7 +107,7 @@ class ListController {
         this.clock = clock;
     }
 
-    /// Who has what, in the order of the list.
+    /// Returns each customer's share and orders, in the order of the list.
     @GetMapping
     List<ListedShare> shares(@PathVariable UUID id, HttpServletRequest request) {
         var holdings = sales.recordsOf(known.allocation(id).id()).holdings();
@@ -181,7 +181,7 @@ class ListController {
         return set(id, check(id, rows, request), caller);
     }
 
-    /// How a file is read, and who the customers are. Changes nothing.
+    /// Shows how a file would be read, and which member each row names. It changes nothing.
     @Operation(summary = "Check a list for an allocation without saving it")
     @PostMapping(path = "/preview", consumes = CSV)
     CheckedList preview(
@@ -215,7 +215,7 @@ class ListController {
                 .orElseThrow(() -> SaleProblem.notFound(id));
     }
 
-    /// A list from what customers have bought. Changes nothing.
+    /// Suggests a list from what customers have bought. It changes nothing.
     ///
     /// @param perCustomer the most that one customer gets
     @Operation(summary = "Suggest a list from what customers have bought")
@@ -250,7 +250,7 @@ class ListController {
         return new SuggestedList(rule, rows);
     }
 
-    /// Places an order for a customer, of units that no share and no order has.
+    /// Places an order for a customer, from the units that belong to no share and no order.
     @Operation(summary = "Give a customer bottles of an allocation")
     @PostMapping("/grants")
     @TakesIdempotencyKey
@@ -292,7 +292,7 @@ class ListController {
                 });
     }
 
-    /// Newest first.
+    /// Lists the log of the allocation, the newest entry first.
     @Operation(summary = "List what has happened in an allocation")
     @GetMapping("/log")
     PageOf<LoggedAction> log(@PathVariable UUID id, @Valid Paging paging) {
@@ -314,7 +314,8 @@ class ListController {
         return request.getHeader(HttpHeaders.AUTHORIZATION);
     }
 
-    /// [CheckedList] checks it, so that all errors name their rows.
+    /// A row of a new list. It has no validation annotations: [CheckedList] checks it, so that each
+    /// error names its row.
     ///
     /// @param quantity 0 for a customer who can only wish
     record NewShare(String email, Integer quantity) {}

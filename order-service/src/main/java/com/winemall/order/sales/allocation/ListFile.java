@@ -50,7 +50,8 @@ final class ListFile {
         return rows;
     }
 
-    /// Addresses and numbers are ASCII, so any encoding will do that contains it.
+    /// Decodes the file as UTF-16 if it has that byte order mark, and otherwise as UTF-8. Addresses
+    /// and numbers are ASCII, so this also works for other encodings that include ASCII.
     private static String text(byte[] file) {
         boolean isUtf16 = file.length > 1 && file[0] == (byte) 0xff && file[1] == (byte) 0xfe;
         return new String(file, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
@@ -74,14 +75,16 @@ final class ListFile {
         }
     }
 
-    /// A row that was typed below copied ones has another separator: a form takes no tabs.
+    /// Splits a row that has only one cell at blanks, commas and semicolons. Staff may type such a
+    /// row below pasted ones, and cannot type a tab into the form.
     private static List<String> cells(String[] row) {
         return Arrays.stream(row.length == 1 ? row[0].strip().split("[\\s,;]+", -1) : row)
                 .map(cell -> CsvWriter.textOf(cell.strip()))
                 .toList();
     }
 
-    /// Copied cells have tabs between them, files from much of Europe semicolons.
+    /// Detects the separator from the first line. Pasted cells are separated by tabs, and files
+    /// from much of Europe by semicolons.
     private static char separator(String text) {
         var first = text.strip().lines().findFirst().orElse("");
         return (char) "\t;,".chars().filter(it -> first.indexOf(it) >= 0).findFirst().orElse('\t');
@@ -102,7 +105,8 @@ final class ListFile {
         return cells.stream().filter(cell -> cell.contains("@")).findFirst().orElse("");
     }
 
-    /// Without a header, a row with two numbers has no quantity: either could be meant.
+    /// Returns null unless exactly one number qualifies. Without a header, a row with two numbers
+    /// has no quantity, because either could be meant.
     private static @Nullable Integer quantity(List<String> cells, int column) {
         var numbers = numbers(column < 0 ? cells : cells.stream().skip(column).limit(1).toList());
         return numbers.size() == 1 ? Integer.valueOf(numbers.getFirst()) : null;

@@ -16,7 +16,8 @@ public record Draw(
         @Nullable String requestKey,
         State state) {
 
-    /// Whether its units may be out of the allotment.
+    /// Returns whether the order may still have units of the allotment. An ended order has them
+    /// until the saga confirms that they are back.
     public boolean hasUnits() {
         return state != State.ENDED;
     }

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Who has what of an allocation. There are no counters: all sums are made of shares and orders.
+/// The shares and the orders of an allocation, by customer. No counters are stored: all sums are
+/// computed from the shares and the orders.
 public final class Holdings {
 
     private final Map<CustomerId, Share> shares = new HashMap<>();
@@ -38,7 +39,7 @@ public final class Holdings {
         draws.computeIfAbsent(draw.customerId(), _ -> new ArrayList<>()).add(draw);
     }
 
-    /// In the order of the list.
+    /// Returns the shares in the order of the list.
     public List<Share> shares() {
         return shares.values().stream().sorted(Comparator.comparingInt(Share::position)).toList();
     }
@@ -47,7 +48,7 @@ public final class Holdings {
         return shares.get(customer);
     }
 
-    /// Oldest first.
+    /// Returns a customer's orders, the oldest first.
     public List<Draw> drawsOf(CustomerId customer) {
         return draws.getOrDefault(customer, List.of());
     }
@@ -56,7 +57,8 @@ public final class Holdings {
         return drawsOf(customer).reversed().stream().filter(which).findFirst();
     }
 
-    /// The units that a customer's orders of one kind may have out of the allotment.
+    /// Returns the units in a customer's orders of one kind, including ended orders whose units are
+    /// not back yet.
     int drawn(CustomerId customer, Action action) {
         return units(drawsOf(customer).stream(), it -> it.action() == action && it.hasUnits());
     }
@@ -82,7 +84,9 @@ public final class Holdings {
         return units(it -> it.action() == Action.GIVEN && it.hasUnits());
     }
 
-    /// The units that no order has, and before the end no share either.
+    /// Returns the units that are promised to no customer. Before the end, these are the units that
+    /// are neither in a share nor given by staff. After the end, they are the units that no order
+    /// has.
     public int free(Sale allocation) {
         int promised = allocation.status().isOver() ? units(Draw::hasUnits) : listed() + given();
         return allocation.plan().quantity() - promised;

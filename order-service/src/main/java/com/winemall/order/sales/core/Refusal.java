@@ -11,13 +11,13 @@ public sealed interface Refusal {
 
     record Ended(Instant endsAt) implements Refusal {}
 
-    /// @param what the status does not allow, as a sentence
+    /// @param what a sentence that says what the status does not allow
     record WrongStatus(String what) implements Refusal {}
 
     /// The customer is not on the list, or can only wish.
     record NoShare() implements Refusal {}
 
-    /// The customer has an unpaid order of the share, or has taken all of it.
+    /// The customer has an unpaid order from the share, or has already taken the whole share.
     record TakenBefore(OrderId orderId) implements Refusal {}
 
     record MoreThanTheShare(int left) implements Refusal {}
@@ -35,10 +35,11 @@ public sealed interface Refusal {
 
     record WishGranted() implements Refusal {}
 
-    /// A customer was queued or had an order, even if it has ended since.
+    /// The sale cannot be deleted, because a customer was queued or had an order, even if that
+    /// order has ended since.
     record HasCustomers() implements Refusal {}
 
-    /// The release may be admitting customers.
+    /// The release cannot be deleted, because it may be admitting customers.
     record StillOpen() implements Refusal {}
 
     /// An allocation is going to transfer its rest to this release.

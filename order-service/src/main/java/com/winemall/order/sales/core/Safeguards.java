@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// What protects a release against scripts, and against people with many accounts. If both
 /// `confirmedBefore` and `boughtBefore` are set, an account needs only one of them.
 ///
-/// @param lotteryWindow how long before an opening entries are taken, and ordered by lot; absent
-///   for one second
+/// @param lotteryWindow how long before an opening the lottery takes entries; absent for one second
 /// @param confirmedBefore admits accounts whose e-mail address was confirmed before this time
 /// @param boughtBefore if true, admits customers with a paid order from before the release was
 ///   planned
@@ -25,10 +24,11 @@ public record Safeguards(
 
     public static final Safeguards NONE = new Safeguards(null, null, null, null);
 
-    /// Less than the lifetime of an access token.
+    /// This is shorter than the lifetime of an access token.
     public static final Duration LOTTERY_WINDOW_MAX = Duration.ofMinutes(10);
 
-    /// Equal safeguards have equal fields, also after they were stored.
+    /// Normalises the values, so that safeguards with the same meaning are equal, also after they
+    /// were stored and read again.
     public Safeguards {
         lotteryWindow =
                 lotteryWindow == null ? null : lotteryWindow.truncatedTo(ChronoUnit.SECONDS);

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 /// @param price of one unit in minor units; absent for the list price
 /// @param startsAt planned start
 /// @param perCustomer units that one customer may have, paid or not
-/// @param waitingLine whether customers may queue once the event is sold out
+/// @param waitingLine whether customers may queue once the release is sold out
 /// @param arrivalsPerSecond rate of the waiting room; absent for the default
 /// @param tiers empty if it opens to all at once; see [Waves]
-/// @param paymentWindow time to pay for customers who get units from its queue or for a wish;
-///   absent for the shop's
+/// @param paymentWindow the time to pay for customers who get units from the queue or for a wish;
+///   absent for the shop's default
 public record SalePlan(
         String name,
         ProductId productId,
@@ -58,7 +58,8 @@ public record SalePlan(
                 || !safeguards.equals(Safeguards.NONE);
     }
 
-    /// Returns whether an allotment for the other plan also fits this one, once it has grown.
+    /// Returns whether this plan can use the allotment of the other plan: the wine and the price
+    /// are the same, and the quantity is not smaller.
     boolean canGrowFrom(SalePlan other) {
         return productId.equals(other.productId)
                 && quantity >= other.quantity

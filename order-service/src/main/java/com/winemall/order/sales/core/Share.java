@@ -6,10 +6,10 @@ import com.winemall.contracts.CustomerId;
 ///
 /// @param position in the merchant's list, which is the order of the wishes
 /// @param quantity units that are the customer's until the end; 0 if the customer can only wish
-/// @param wished units beyond these
-/// @param declined whether the customer has said no to what is not taken
+/// @param wished the units that the customer wishes for beyond the share
+/// @param declined whether the customer has declined the part of the share that is not taken yet
 /// @param removed whether the customer was taken off the list, and only keeps what was ordered
-/// @param hasLeft whether the account was closed
+/// @param hasLeft whether the customer has deleted the account
 public record Share(
         CustomerId customerId,
         int position,
@@ -23,7 +23,8 @@ public record Share(
         return new Share(customer, position, quantity, 0, false, false, false);
     }
 
-    /// A customer who has declined is asked again about another quantity.
+    /// Returns this share with its position and quantity in a new list. If the quantity changes, an
+    /// earlier refusal no longer counts, so the customer can decide again.
     Share listed(int at, int units) {
         return new Share(
                 customerId, at, units, wished, declined && units == quantity, false, hasLeft);

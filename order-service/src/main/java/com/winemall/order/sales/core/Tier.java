@@ -8,11 +8,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A wave of a sale event: who can enter from when on.
+/// A group of customers that can enter a release from a given time.
 ///
 /// @param grade absent for all customers
-/// @param quantity units for sale until the next tier opens; absent for all that are left
-/// @param perCustomer units that one customer may have; absent for the event's limit
+/// @param quantity the units for sale until the next tier opens; absent for all remaining units
+/// @param perCustomer units that one customer may have; absent for the release's limit
 public record Tier(
         @Nullable Grade grade,
         @NotNull Instant opensAt,

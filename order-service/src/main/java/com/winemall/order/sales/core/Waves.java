@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Who can enter a release when, and have how many units. A customer in two tiers has the earlier
-/// opening and the higher limit, not the sum.
+/// Computes from the tiers when a customer can enter a release, and how many units the customer can
+/// have. A customer in two tiers gets the earlier opening and the higher limit, not the sum of the
+/// limits.
 ///
 /// @param release its tiers are in the order of their openings; the last is for all customers
 public record Waves(Sale release) {
@@ -25,7 +26,8 @@ public record Waves(Sale release) {
                 .orElse(0L);
     }
 
-    /// Null if the release opens to all at once.
+    /// Returns the opening and the limits for customers of this grade, or null if the release has
+    /// no tiers.
     public @Nullable Wave of(Grade customer) {
         return tiers().isEmpty()
                 ? null
@@ -36,7 +38,8 @@ public record Waves(Sale release) {
         return tiers().stream()
                 .filter(tier -> tier.includes(customer))
                 .findFirst()
-                // An operator may have opened the release before its first tier.
+                // The first tier opens with the release, which an operator may have opened earlier
+                // than planned.
                 .filter(tier -> !tier.equals(tiers().getFirst()))
                 .map(Tier::opensAt)
                 .orElse(release.opensAt());

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /// A customer's request for units of a release.
 ///
 /// @param grade decides about the tier, if the release has any
-/// @param period which releases the account counts in
+/// @param period the account can enter only releases that open within this period
 /// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
 ///   say
 /// @param key a repeated request with the same key gets the same answer
 /// @param ticket from the waiting room
-/// @param arrivedAt at the gateway; null for now
+/// @param arrivedAt when the entry arrived at the gateway; null for now
 public record EnterRelease(
         Sale release,
         CustomerId customerId,

@@ -19,8 +19,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Admits customers to releases. A refusal needs no database, unless the release is for earlier
-/// buyers: eligibility is checked first, and Redis decides the rest.
+/// Admits customers to releases. Eligibility is checked first, and Redis decides the rest. A
+/// refusal therefore needs no database, unless the release admits earlier buyers, who have to be
+/// looked up.
 @Component
 public class EnterReleaseHandler {
 
@@ -85,7 +86,8 @@ public class EnterReleaseHandler {
         return entry.release().plan().safeguards().admitsAccount(entry.confirmedAt());
     }
 
-    /// Asks only about customers whose entry depends on it.
+    /// Returns the customers who have bought before. It queries only those whose admission depends
+    /// on that.
     private Set<CustomerId> earlierBuyers(List<EnterRelease> entries) {
         var asked =
                 entries.stream()
@@ -121,7 +123,8 @@ public class EnterReleaseHandler {
                 : attempt;
     }
 
-    /// A second account of one person does not count in releases that opened before its period.
+    /// A person with several accounts can enter with only one of them: the account whose period
+    /// includes the release's opening.
     private static boolean isEligible(EnterRelease entry) {
         return entry.period().includes(entry.release().opensAt());
     }
@@ -138,7 +141,7 @@ public class EnterReleaseHandler {
                 entry.release().plan().safeguards().lottery());
     }
 
-    /// What the customer is told, which is also published.
+    /// Returns the answer for the customer, and publishes it for the history of entries.
     private AdmissionResult told(EnterRelease entry, AdmissionResult decided) {
         var answer =
                 decided instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : decided;
@@ -149,7 +152,8 @@ public class EnterReleaseHandler {
         return answer;
     }
 
-    /// Repeats the answer to a request whose first answer was lost before the release ended.
+    /// Answers an entry to a closed pool. If an earlier request with the same key was admitted, its
+    /// answer may have been lost, so the admission is returned again.
     private AdmissionResult answerBeforeTheEnd(EnterRelease entry) {
         if (entry.key() == null) {
             return new AdmissionResult.Closed();

@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 
-/// The table `event_entry`, and the customers who hold units of an event.
+/// The table `event_entry`, and the customers who hold units of a release.
 @Repository
 public class EntryHistory {
 
@@ -32,7 +32,8 @@ public class EntryHistory {
         this.ids = ids;
     }
 
-    /// Keeps the first result of each kind that a customer got. Results may arrive again.
+    /// Stores the first result of each kind that a customer got. Later and redelivered results of
+    /// the same kind are ignored.
     void add(List<EntryDecided> results) {
         jdbc.sql(
                         """
@@ -57,7 +58,7 @@ public class EntryHistory {
                 .update();
     }
 
-    /// The newest first.
+    /// Lists the results of a release's entries, the newest first.
     ///
     /// @param outcome null for all
     public List<PastEntry> page(EventId event, @Nullable EntryOutcome outcome, Paging paging) {
@@ -135,7 +136,7 @@ public class EntryHistory {
                 .single();
     }
 
-    /// Deletes the entries of events that ended long ago.
+    /// Deletes the entries of releases that ended more than 30 days ago.
     @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
     public void deleteOld() {
         int deleted;
@@ -157,7 +158,8 @@ public class EntryHistory {
         } while (deleted == DELETED_AT_ONCE);
     }
 
-    /// @param outcome text, because a newer version of this service may have written others
+    /// @param outcome a string instead of an [EntryOutcome], because a newer version of this
+    ///   service may have written other values
     /// @param number position among the admitted customers, from 1
     public record PastEntry(
             UUID id,

@@ -6,8 +6,8 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Keeps the results of entries. A rush costs one insert each 200 ms: what arrives faster waits in
-/// Kafka until the rush is over.
+/// Stores the results of entries. Even a rush causes only one insert every 200 ms; results that
+/// arrive faster wait in Kafka until the rush is over.
 @Component
 class EntryHistoryListener extends BatchListener<EntryDecided> {
 

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.entry;
 
-/// What an entry to a release was answered with, as far as operators are told.
+/// The answer to an entry to a release, as operators see it in the history of entries.
 public enum EntryOutcome {
     ADMITTED,
     WAITING,

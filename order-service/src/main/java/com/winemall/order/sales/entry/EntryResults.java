@@ -32,7 +32,8 @@ class EntryResults extends Worker {
     private static final Logger log = LoggerFactory.getLogger(EntryResults.class);
     private static final long IDLE_LOOK_MILLIS = 200;
 
-    /// Each request to Kafka costs as much as dozens of results.
+    /// Results are collected for this long, because each request to Kafka costs as much as dozens
+    /// of results.
     private static final Duration LINGER = Duration.ofMillis(200);
 
     private static final int QUEUE_MAX = 50_000;
@@ -58,7 +59,7 @@ class EntryResults extends Worker {
         meters.gaugeCollectionSize("winemall.event.results.waiting", List.of(), queue);
     }
 
-    /// Returns at once.
+    /// Queues a result without blocking. If the queue is full, the result is dropped.
     void publish(EntryDecided result) {
         if (!queue.offer(result)) {
             overflowed.increment();
@@ -125,7 +126,8 @@ class EntryResults extends Worker {
         }
     }
 
-    /// Runs before the web server takes requests and until it has answered the last one.
+    /// With this phase, the worker starts before the web server takes requests, and stops after the
+    /// server has answered the last one.
     @Override
     public int getPhase() {
         return 1;

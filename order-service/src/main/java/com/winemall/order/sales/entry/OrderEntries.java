@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
-/// What becomes of an order changes its admission to the release, or the wish that it was for. An
+/// Updates the admission or the wish behind an order when the order is paid or undone. An
 /// admission's reference is the order's id.
 @Component
 class OrderEntries implements OrderBatchListener {

@@ -69,7 +69,8 @@ class ReleaseAdmissions implements PoolOwner {
             Clock clock) {
         this.cache = cache;
         this.sales = sales;
-        // It is looked up late, because it needs the pools, which need this owner.
+        // SaleChanges is looked up lazily, because it depends on the pools, which depend on this
+        // class.
         this.changes = changes;
         this.buyers = buyers;
         this.orders = orders;
@@ -92,7 +93,8 @@ class ReleaseAdmissions implements PoolOwner {
         var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
         var now = clock.instant();
         orders.place(admissions.stream().map(admission -> order(admission, now)).toList());
-        // The others were admitted at once and got the result in the response.
+        // Only customers from the queue are notified. The others were admitted at once, and got the
+        // result in the HTTP response.
         var served = admissions.stream().filter(Admission::fromQueue).toList();
         tell(served, "ADMITTED", now);
         AfterCommit.run(
@@ -145,8 +147,9 @@ class ReleaseAdmissions implements PoolOwner {
     @Override
     public void unserved(List<Admission> admissions) {
         var now = clock.instant();
-        // The customers of a cancelled release get a mail about that instead. The cache may not
-        // know of it yet.
+        // The customers of a cancelled release get a mail about the cancellation instead. The
+        // release is read from the database, because the cache may not know of the cancellation
+        // yet.
         var cancelled =
                 admissions.stream()
                         .map(Admission::poolId)

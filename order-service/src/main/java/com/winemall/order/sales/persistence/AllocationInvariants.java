@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class AllocationInvariants {
 
-    /// The entries of the log whose orders may have units.
+    /// Selects the entries of the log whose orders may still have units of the allotment.
     private static final String DRAWN =
             """
             with drawn as (

@@ -17,8 +17,9 @@ import java.util.Set;
 /// @param shared by at least two of them
 record RelatedOrders(Set<Trait> shared, List<Reviews.Row> rows) {
 
-    /// Leaves out groups of a single customer, unless an order is still on hold: it may have got
-    /// another address since.
+    /// Groups the related orders. A group with only one customer is left out, unless one of its
+    /// orders is still on hold. That happens if the order's address was changed after it was put on
+    /// hold.
     ///
     /// @param orders of all rows
     static List<RelatedOrders> among(List<Reviews.Row> rows, Map<OrderId, Order> orders) {

@@ -24,7 +24,7 @@ class ReviewCalls extends LeasedCalls<Reviews.Due> {
 
     private static final Logger log = LoggerFactory.getLogger(ReviewCalls.class);
 
-    /// Few, because the payments of the same release need the provider more urgently.
+    /// The limit is low, because the payments of the same release need the provider more urgently.
     private static final int CALLS_MAX = 8;
 
     private static final Duration LEASE = Duration.ofSeconds(30);

@@ -33,8 +33,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Shows staff the related orders of a release. They clear those of a family, and cancel the others
-/// like any order.
+/// Shows staff the related orders of a release. Staff clear the harmless ones, such as the orders
+/// of a family, and cancel the others like any other order.
 @RestController
 class ReviewController {
 
@@ -99,7 +99,8 @@ class ReviewController {
                 .toList();
     }
 
-    /// Repeating it is safe. Other holds of the order stay.
+    /// Ends the hold for review. The request can be repeated safely, and a hold for another reason
+    /// stays.
     @Operation(summary = "Let an order go that is held for review")
     @PostMapping("/api/orders/{id}/clearance")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -122,10 +123,10 @@ class ReviewController {
 
     record ReviewGroup(Set<Trait> shared, List<ReviewedOrder> orders) {}
 
-    /// @param email absent if the account was deleted, as is the name
-    /// @param address absent unless the order is delivered
+    /// @param email absent if the account was deleted; the name is then absent, too
+    /// @param address absent unless the order is for delivery
     /// @param held whether it waits for a decision of staff
-    /// @param clearedBy the name of the member of staff who has let it go
+    /// @param clearedBy the name of the member of staff who has cleared the order
     record ReviewedOrder(
             OrderId id,
             CustomerId customerId,

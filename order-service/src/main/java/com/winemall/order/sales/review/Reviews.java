@@ -33,10 +33,11 @@ import org.springframework.stereotype.Repository;
 @Repository
 class Reviews implements OrderBatchListener, PayerListener {
 
-    /// Longer than the orders of a release take to leave the shop.
+    /// Rows are kept for longer than the orders of a release take to leave the shop.
     private static final Duration KEPT_FOR = Duration.ofDays(90);
 
-    /// Each paid order with each order of another customer that it has something in common with.
+    /// Joins each paid order with the paid orders of other customers in the same release that share
+    /// a trait with it.
     private static final String MATCHES =
             """
             from order_review one
@@ -191,7 +192,8 @@ class Reviews implements OrderBatchListener, PayerListener {
                 .set();
     }
 
-    /// Call it with the orders locked, because staff clear an order under its lock.
+    /// Returns those of the orders that staff have not cleared. Call it with the orders locked,
+    /// because staff clear an order under its lock.
     Set<OrderId> uncleared(Set<OrderId> orders) {
         return jdbc.sql(
                         "select order_id from order_review where order_id = any(:ids::uuid[]) and cleared_by is null")
@@ -207,7 +209,8 @@ class Reviews implements OrderBatchListener, PayerListener {
                 .update();
     }
 
-    /// All orders of the event that were ever paid, also those that were cancelled since.
+    /// Returns all orders of the release that were ever paid, including those that were cancelled
+    /// since.
     List<Row> of(EventId event) {
         return jdbc.sql(
                         """

@@ -15,10 +15,11 @@ enum Trait {
     ADDRESS,
     CARD;
 
-    /// A number is written with or without its country's prefix, and with or without a first 0.
+    /// Only the last digits are compared, because a number may be written with or without its
+    /// country code, and with or without a leading 0.
     private static final int PHONE_DIGITS = 9;
 
-    /// The last digits of the phone number; null without a delivery.
+    /// Returns a hash of the last digits of the phone number, or null if the order has no address.
     static @Nullable String phoneOf(EventId event, Fulfilment.@Nullable Address address) {
         if (address == null) {
             return null;
@@ -27,8 +28,9 @@ enum Trait {
         return hash(event, digits.substring(Math.max(0, digits.length() - PHONE_DIGITS)));
     }
 
-    /// The letters and digits of the address without its recipient; null without a delivery. The
-    /// second line counts, because it tells the flats of one building apart.
+    /// Returns a hash of the letters and digits of the address without its recipient, or null if
+    /// the order has no address. The second line is included, because it tells the flats of one
+    /// building apart.
     static @Nullable String addressOf(EventId event, Fulfilment.@Nullable Address address) {
         if (address == null) {
             return null;

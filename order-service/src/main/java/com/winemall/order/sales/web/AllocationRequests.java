@@ -81,7 +81,8 @@ class AllocationRequests implements CustomerRequests {
                 granted.map(Draw::orderId).orElse(null));
     }
 
-    /// A wish becomes an order without another request, so it needs what ordering needs.
+    /// A wish becomes an order without another request, so the customer has to pass the same checks
+    /// as for ordering.
     @Override
     public void wish(Sale allocation, Caller caller, int quantity) {
         caller.requireConfirmedEmail();
@@ -102,7 +103,8 @@ class AllocationRequests implements CustomerRequests {
         }
     }
 
-    /// Strangers are refused without a lock, so that they cannot make staff or the timer wait.
+    /// Applies a rule to the caller's share. Customers who have neither a share nor an order are
+    /// refused before any lock is taken, so that they cannot make staff or the timer wait.
     private <R> R change(Sale allocation, Caller caller, Function<LockedShare, R> rule) {
         var own = holdings(allocation, caller);
         if (own.shareOf(caller.id()) == null && own.drawsOf(caller.id()).isEmpty()) {

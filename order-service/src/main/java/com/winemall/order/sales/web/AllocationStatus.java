@@ -6,15 +6,16 @@ import com.winemall.order.sales.core.Sale;
 public enum AllocationStatus {
     /// Its units were requested from product-service.
     ALLOTTING,
-    /// There were too few units. It has them earmarked, and asks again later.
+    /// product-service has too few units. Those that it has are earmarked, and the allocation asks
+    /// again later.
     SHORT,
-    /// It has its units. Customers know nothing yet.
+    /// The allocation has its units, but the offers have not been sent yet.
     SCHEDULED,
     /// The offers were sent.
     OPEN,
     /// The time to decide is over. Free units go to wishes, until all orders are paid or ended.
     GRANTING,
-    /// The rest waits for staff.
+    /// The remaining units are kept until staff decide about them.
     KEPT,
     /// product-service was asked to take back the rest.
     RETURNING,

@@ -5,7 +5,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Takes the entries that have waited at the gateway. No route leads here from outside.
+/// Takes the entries that the gateway has collected into a batch. This path cannot be reached from
+/// outside.
 @RestController
 class EntryBatchController {
 

@@ -23,7 +23,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Entries one at a time. Those of a crowd come together, to [EntryBatchController].
+/// Takes single entries. When a crowd enters, the gateway sends the entries in batches to
+/// [EntryBatchController] instead.
 @RestController
 @RequestMapping("/api/events/{id}/entries")
 class EntryController {

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A customer's entry in a sale event.
+/// A customer's entry to a sale.
 ///
 /// @param number of the admission, from 1
 /// @param receipt signed proof of the admission and its number
 /// @param position in the queue or the waiting room
 /// @param ticket of the waiting room, for the next request
 /// @param retryAfter in seconds
-/// @param drawAt from when on the same request gets the result of the lottery
+/// @param drawAt the time from which repeating the request returns the result of the lottery
 record EntryView(
         Outcome outcome,
         @Nullable OrderId orderId,
@@ -26,11 +26,11 @@ record EntryView(
 
     enum Outcome {
         ADMITTED,
-        /// Queued for a unit that becomes free.
+        /// The customer is in the queue, and waits for a unit to become free.
         WAITING,
-        /// In the waiting room, because of too many requests at once.
+        /// The customer is in the waiting room, because too many entries arrived at once.
         QUEUED,
-        /// Entered before the opening, and waits for the draw.
+        /// The customer entered before the opening, and waits for the lottery's draw.
         IN_LOTTERY
     }
 
@@ -38,7 +38,8 @@ record EntryView(
         return new EntryView(Outcome.ADMITTED, orderId, number, receipt, null, null, null, null);
     }
 
-    /// An order of an allocation, which has no order of arrival to prove.
+    /// Shows an order of an allocation. It has no number and no receipt, because the order of
+    /// arrival does not matter in an allocation.
     static EntryView of(Draw draw) {
         return new EntryView(Outcome.ADMITTED, draw.orderId(), null, null, null, null, null, null);
     }

@@ -101,7 +101,8 @@ record NewSale(
                 problems);
     }
 
-    /// Every customer is in the last tier, and can have all that is left then.
+    /// Checks the tiers. The last tier must be open to all customers, and offer all units that are
+    /// left.
     private static void requireValidTiers(SalePlan plan, List<InvalidField> problems) {
         var tiers = plan.tiers();
         var opensAt = tiers.getFirst().opensAt();

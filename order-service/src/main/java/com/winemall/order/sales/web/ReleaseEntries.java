@@ -71,7 +71,7 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
         holidays.requireOpen();
     }
 
-    /// @param arrivedAt at the gateway; null for now
+    /// @param arrivedAt when the entry arrived at the gateway; null for now
     static EnterRelease entry(
             Sale release,
             Caller caller,

@@ -33,8 +33,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// Statistics, audit and admission log of releases; for operators also who holds what, and what all
-/// others were told.
+/// Serves the statistics, the audit and the admission log of releases. Operators can also see which
+/// customers hold unpaid units, and how each entry was answered.
 @Tag(name = "EventReport")
 @RestController
 @RequestMapping("/api/events")

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
-/// A customer's requests to a release. The entries of a crowd come together, to [ReleaseEntries].
+/// A customer's single requests to a release. Entries that the gateway has batched go directly to
+/// [ReleaseEntries].
 @Component
 class ReleaseRequests implements CustomerRequests {
 

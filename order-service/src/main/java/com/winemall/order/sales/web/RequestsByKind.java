@@ -3,7 +3,8 @@ package com.winemall.order.sales.web;
 import com.winemall.order.sales.core.Sale;
 import org.springframework.stereotype.Component;
 
-/// The one place that chooses between the two ways of admission for a customer's request.
+/// Chooses the handler of a customer's request by the kind of the sale. No other place makes this
+/// choice.
 @Component
 record RequestsByKind(ReleaseRequests releases, AllocationRequests allocations) {
 

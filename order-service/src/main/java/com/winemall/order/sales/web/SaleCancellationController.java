@@ -40,7 +40,7 @@ class SaleCancellationController {
         this.views = views;
     }
 
-    /// Answers when the sale is closed; its orders are cancelled afterwards.
+    /// Responds as soon as the sale is closed. Its orders are cancelled afterwards.
     @Operation(summary = "Call a sale event off, and refund its orders")
     @PostMapping
     SaleCancellationView callOff(
@@ -79,7 +79,7 @@ class SaleCancellationController {
                             message = "must have no control characters")
                     String message) {}
 
-    /// @param told customers
+    /// @param told the number of customers who have been told
     /// @param open orders that are still to be cancelled
     /// @param sent orders that were shipped or collected, and are not cancelled
     @Schema(name = "CallOffView")

@@ -72,7 +72,8 @@ class SaleController {
         this.clock = clock;
     }
 
-    /// Waits a moment, so that the units are set aside when it answers.
+    /// Waits a moment for product-service, so that the units are usually set aside when the
+    /// response is sent.
     @Operation(summary = "Plan a release or an allocation")
     @PostMapping
     @TakesIdempotencyKey
@@ -96,7 +97,7 @@ class SaleController {
                             known.requireValid(leftover, plan, "leftover.");
                             return created(changes.schedule(kind, plan, leftover));
                         });
-        // A repeated request waits, too: its stored answer is from before the wait.
+        // A repeated request also waits, because its stored answer was created before the wait.
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
         var sale =
                 running.awaitUnits(

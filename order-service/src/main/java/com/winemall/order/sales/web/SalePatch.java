@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param price empty for the list price
 /// @param arrivalsPerSecond empty for the default
 /// @param tiers empty to open to all at once
-/// @param paymentWindow empty for the shop's
+/// @param paymentWindow empty for the shop's default
 /// @param safeguards replace all earlier ones; empty for none
 @SuppressWarnings("NullableOptional") // null: unchanged
 @Schema(name = "EventChange")

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A sale in answers.
+/// A sale as the HTTP API shows it.
 ///
 /// @param kind absent for a release
 /// @param plan its price is null until it is known
@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// @param unpaid units that become available again unless they are paid for; absent unless it is
 ///   open
 /// @param reason why it is paused or has not opened
-/// @param available units that it has, if they are too few
+/// @param available the units that product-service has for the sale; present only if they are too
+///   few
 /// @param missing units that it needs to open
-/// @param calledOff the merchant's words, if it was called off
+/// @param calledOff the merchant's message, if the sale was cancelled
 /// @param lotteryHash of the secret that orders the entries before an opening
 /// @param now the server's time, for countdowns on clients whose clock is wrong
 @Schema(name = "EventView")
@@ -46,7 +47,7 @@ record SaleView(
         @Nullable String lotteryHash,
         Instant now) {
 
-    /// Absent if it has none.
+    /// Returns null if the sale has no safeguards, so that the field is left out.
     @JsonProperty
     @Nullable Safeguards safeguards() {
         return plan.safeguards().equals(Safeguards.NONE) ? null : plan.safeguards();
@@ -73,7 +74,7 @@ record SaleView(
                 now);
     }
 
-    /// @param unitsInOrders is only asked while it has not ended
+    /// @param unitsInOrders is called only if the allocation has not ended
     static SaleView ofAllocation(
             Sale allocation, IntSupplier unitsInOrders, Duration paymentWindow, Instant now) {
         if (allocation.status().isOver() || !now.isBefore(allocation.plan().endsAt())) {

@@ -32,8 +32,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Customers wish for more units of a sale. Staff see the wishes of a release here, and grant those
-/// that it has left open.
+/// Lets customers wish for more units of a sale. Staff can list the wishes of a release, and grant
+/// those that the release did not grant automatically.
 @RestController
 @RequestMapping("/api/events/{id}/wishes")
 class WishController {
