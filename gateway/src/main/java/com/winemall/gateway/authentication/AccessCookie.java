@@ -10,7 +10,7 @@ import org.springframework.web.util.pattern.PathPatternParser;
 /// Login by cookie, for browsers. user-service sets the cookies at `/api/session`.
 final class AccessCookie {
 
-    /// Matches decoded paths, as routes and user-service do.
+    /// The pattern matches the decoded path, as the routes and user-service do.
     private static final PathPattern SESSION =
             PathPatternParser.defaultInstance.parse("/api/session/**");
 
@@ -43,7 +43,8 @@ final class AccessCookie {
         if (site != null) {
             return site.equals("same-origin");
         }
-        // Missing in Chromium's WebSocket handshake and over plain HTTP other than localhost.
+        // `Sec-Fetch-Site` is missing in Chromium's WebSocket handshake, and over plain HTTP to any
+        // host but localhost. The origin is compared with the host instead.
         var origin = headers.getOrigin();
         var host = headers.getFirst(HttpHeaders.HOST);
         return origin != null && origin.replaceFirst("^https?://", "").equalsIgnoreCase(host);

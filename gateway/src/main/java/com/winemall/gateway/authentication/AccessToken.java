@@ -26,9 +26,9 @@ public final class AccessToken {
                 && roles.stream().anyMatch(role -> !Role.CUSTOMER.name().equals(role));
     }
 
-    /// For a request that changes something.
+    /// Reads the token of a request that changes something, without verifying it.
     ///
-    /// @return not verified; null if there is none, or it is in a cookie that another site has sent
+    /// @return null if there is no token, or if it is in the cookie of a cross-site request
     public static @Nullable String of(ServerHttpRequest request) {
         var token = BearerToken.of(request);
         return token == null && AccessCookie.isSameOrigin(request)

@@ -92,8 +92,9 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                         : new Anonymous());
     }
 
-    /// Rejected callers are limited, too: they may be guessing tokens. The photos of a page would
-    /// use up a customer's limit, and count for the address only.
+    /// Rate limits also apply to rejected callers, because they may be guessing tokens. Requests
+    /// for photos count only against the limit of the address, because the photos of one page would
+    /// use up a customer's limit.
     private Mono<Permit> acquire(Identity identity, ServerWebExchange exchange) {
         if (exchange.getAttribute(RateLimiter.GRANTED) != null) {
             return Mono.just(new Permit.Granted());
@@ -135,8 +136,8 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
         };
     }
 
-    /// This gateway learns the effect of such a request before its client does, and the others
-    /// learn it within a second.
+    /// Whether the request may revoke access tokens. If so, this gateway reads the revocations
+    /// before it responds. The other gateways read them within a second.
     private static boolean mayRevokeTokens(ServerWebExchange exchange) {
         return Upstream.of(exchange).service() == UpstreamService.USER_SERVICE
                 && !exchange.getRequest().getMethod().equals(HttpMethod.GET);

@@ -13,7 +13,8 @@ final class BearerToken {
 
     private BearerToken() {}
 
-    /// Returns null without a token, and an invalid one for another kind of `Authorization`.
+    /// Returns null if the request has no token. If `Authorization` has another scheme than
+    /// `Bearer`, it returns an empty token, which fails verification.
     static @Nullable String of(ServerHttpRequest request) {
         var authorization = request.getHeaders().getFirst(HttpHeaders.AUTHORIZATION);
         if (authorization != null) {
@@ -25,7 +26,8 @@ final class BearerToken {
         return protocols == null ? null : fromSubprotocols(protocols);
     }
 
-    /// Scripts cannot set headers for a WebSocket, but subprotocols: `bearer, <accessToken>`.
+    /// Scripts cannot set the headers of a WebSocket, so they send the token as a subprotocol:
+    /// `bearer, <accessToken>`.
     private static @Nullable String fromSubprotocols(String protocols) {
         var offered = protocols.split(",", -1);
         return offered.length == 2 && offered[0].strip().toLowerCase(Locale.ROOT).equals("bearer")

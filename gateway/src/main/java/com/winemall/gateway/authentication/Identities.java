@@ -34,7 +34,7 @@ public class Identities {
                                         : Optional.empty());
     }
 
-    /// Does not block.
+    /// Verifies the token without blocking the calling thread.
     Mono<Identity> verify(String token) {
         var cached = tokens.cached(token);
         return cached == null

@@ -34,8 +34,8 @@ public final class PublicPaths {
     private static final List<PathPattern> POST =
             patterns("/api/users", "/api/users/confirmations");
 
-    /// Logins, and calls that are signed instead: by the factory, by the payment provider, by
-    /// Amazon, or in links of mails.
+    /// These paths are for logins, and for calls that have a signature instead of a token: those of
+    /// the factory, the payment provider and Amazon SES, and links in mails.
     private static final List<PathPattern> ANY_METHOD =
             patterns(
                     "/api/auth/**",

@@ -36,13 +36,14 @@ public class Revocations {
             new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
     private static final Duration READ_INTERVAL = Duration.ofSeconds(1);
 
-    /// Longer than any access token lives.
+    /// A revocation is kept for longer than any access token is valid.
     private static final Duration KEPT_FOR = Duration.ofHours(1);
 
     private final ServiceCalls calls;
     private final JsonMapper json;
 
-    /// Lists are merged into it, so an older list that arrives late takes no revocation back.
+    /// Each list is merged into this cache instead of replacing it, so an older list that arrives
+    /// late cannot undo a revocation.
     private final Cache<String, Revocation> known =
             Caffeine.newBuilder().expireAfterWrite(KEPT_FOR).build();
 

@@ -20,8 +20,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// The one way in for entries and claims, whether they come as requests or on the connections of
-/// open pages.
+/// Accepts all entries to sales and all claims of coupons, whether they come as HTTP requests or on
+/// the WebSockets of open pages.
 @Component
 public class Entries {
 
@@ -41,7 +41,8 @@ public class Entries {
         }
     }
 
-    /// Enters for a customer whose page is connected. The arguments are those of the request.
+    /// Submits an entry that came on the WebSocket of a page. The arguments have the same meaning
+    /// as in the HTTP request for an entry.
     ///
     /// @param token null for a visitor who is not logged in
     /// @return completes with a response in any case
@@ -73,8 +74,9 @@ public class Entries {
                 .thenApply(outcome -> response(outcome, entry.path()));
     }
 
-    /// An entry in its usual form has no permit only if its token has ended since the page
-    /// connected.
+    /// Sends the entry as a single request if it could not be decided in a batch. The entry is
+    /// well-formed, so a missing permit means that its token could not be verified: usually it has
+    /// expired or was revoked since the page connected.
     private CompletableFuture<Outcome> unlessAlone(Entry entry, Outcome outcome) {
         if (!(outcome instanceof Outcome.Alone(var hasPermit))) {
             return CompletableFuture.completedFuture(outcome);
@@ -103,7 +105,7 @@ public class Entries {
         return outcome;
     }
 
-    /// @param outcome of an entry that has left the queue, and does not go alone
+    /// @param outcome the final outcome of an entry; `Again` and `Alone` are answered with 503
     EntryResponse response(Outcome outcome, String path) {
         return switch (outcome) {
             case Outcome.Answered(var response)

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// An entry as a crowd sends it, in the form that the services take in batches.
+/// An entry to a sale or a claim of a coupon, in the form in which it is sent to its service as
+/// part of a batch.
 ///
 /// @param token not verified
 /// @param key the header `Idempotency-Key`
@@ -25,7 +26,8 @@ record Entry(
     private static final Pattern ID =
             Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-    /// Returns empty unless all values have their usual form.
+    /// Returns empty if the path is not that of an entry, the quantity is out of range, or a value
+    /// is too long or has unusual characters.
     static Optional<Entry> of(
             String path,
             String token,
@@ -57,7 +59,7 @@ record Entry(
         return kind.path(poolId);
     }
 
-    /// At least as many as it has in a batch.
+    /// Returns an upper bound for the size of this entry in the JSON of a batch.
     int bytes() {
         return FIELD_NAMES_BYTES
                 + token.length()

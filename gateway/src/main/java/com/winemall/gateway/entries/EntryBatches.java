@@ -41,10 +41,10 @@ class EntryBatches {
         this.json = json;
     }
 
-    /// Blocks.
+    /// Checks the entries and sends those that pass. It blocks until the service has responded.
     ///
     /// @return one for each of the entries
-    /// @throws RuntimeException if the service does not respond, or with an error of its own
+    /// @throws RuntimeException if the service does not respond, or responds with a 5xx status
     List<Outcome> send(PoolKind kind, List<Waiting> batch) {
         Map<Long, Outcome> outcomes = new HashMap<>();
         check(batch, outcomes);
@@ -63,7 +63,8 @@ class EntryBatches {
     /// Checks the entries that are sent for the first time. The token of a connected page was
     /// verified when it connected, and is only looked up.
     ///
-    /// @param outcomes gets those of the entries that do not pass, by their places
+    /// @param outcomes receives the outcome of each entry that does not pass, by its place in the
+    ///   queue
     private void check(List<Waiting> batch, Map<Long, Outcome> outcomes) {
         var fresh = batch.stream().filter(it -> it.repeatedSinceNanos() == null).toList();
         var senders = fresh.parallelStream().map(this::identity).toList().iterator();
@@ -116,7 +117,7 @@ class EntryBatches {
                 : Collections.nCopies(entries.size(), new Reply(null, null, null));
     }
 
-    /// Sends the entry of a connected page as the request that it stands for.
+    /// Sends an entry that came on a WebSocket to its service as a single HTTP request.
     Mono<Outcome> sendAlone(Entry entry) {
         Map<String, String> headers = new HashMap<>();
         headers.put(HttpHeaders.AUTHORIZATION, "Bearer " + entry.token());

@@ -29,8 +29,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /// Hands each request for an entry or a claim to [Entries] before a route is looked for, and writes
-/// its response. Also requests that cannot be sent in a batch wait in the queue, or they would
-/// overtake the others.
+/// its response. Requests that cannot be sent in a batch wait in the queue, too, because they would
+/// otherwise overtake the others.
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)
 class EntryFilter implements WebFilter {
@@ -75,8 +75,8 @@ class EntryFilter implements WebFilter {
                 && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING);
     }
 
-    /// Returns empty for an unusual request. It may be right all the same, which its service
-    /// judges.
+    /// Returns empty if the request does not have the usual form. It may still be valid, so it is
+    /// sent as a single request and its service validates it.
     private static Optional<Entry> entryOf(ServerHttpRequest request, String token, byte[] body) {
         var headers = request.getHeaders();
         var json = BODY.matcher(body.length == 0 ? "{}" : new String(body, UTF_8));
@@ -117,7 +117,8 @@ class EntryFilter implements WebFilter {
                                         exchange.getResponse()));
     }
 
-    /// Goes on with the routes, on another thread than the queue's.
+    /// Passes the request on to the ordinary routes. That happens on another thread, so that the
+    /// queue's thread is not held up.
     private static Mono<Void> alone(
             ServerWebExchange exchange, WebFilterChain chain, boolean hasPermit) {
         if (hasPermit) {
@@ -151,7 +152,7 @@ class EntryFilter implements WebFilter {
                     Route.async().id(path).uri(service).predicate(_ -> true).build());
         }
 
-        /// Routes also match with a slash at the end.
+        /// A trailing slash is accepted, because the routes accept it, too.
         boolean matches(ServerHttpRequest request) {
             var match = path.matchStartOfPath(request.getPath());
             return match != null && match.getPathRemaining().value().length() <= 1;

@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Entries in the order of their arrival. One thread sends them, one batch at a time: those that
-/// arrive meanwhile form the next.
+/// Queues entries in the order of their arrival. One thread sends them, one batch at a time. The
+/// entries that arrive while a batch is being sent form the next batch.
 final class EntryQueue {
 
     private static final Logger log = LoggerFactory.getLogger(EntryQueue.class);
 
-    /// Redis does nothing else while it decides a batch.
+    /// Batches are limited because Redis does nothing else while it decides one.
     private static final int BATCH_MAX = 500;
 
-    /// With one more entry of the largest size, a batch still fits the largest body that a service
-    /// takes.
+    /// A batch can exceed this size by one entry. Even then it is within the services' limit for
+    /// request bodies.
     private static final int BATCH_BYTES_MAX = 230 * 1024;
 
     private static final int WAITING_MAX = 30_000;
@@ -40,7 +40,7 @@ final class EntryQueue {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /// How long an entry is sent again if its service cannot decide it yet.
+    /// The queue keeps resending an entry for this long if its service cannot decide it yet.
     private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
 
     private final BlockingQueue<Waiting> queue =
@@ -68,7 +68,8 @@ final class EntryQueue {
         return outcome;
     }
 
-    /// Synchronized, so that places and times are in the same order.
+    /// This method is synchronized so that a later place in the queue never gets an earlier arrival
+    /// time.
     private synchronized void arrive(
             Sender from,
             Optional<Entry> entry,
@@ -99,7 +100,7 @@ final class EntryQueue {
         List<Waiting> batch = new ArrayList<>();
         int bytes = 0;
         for (var next = first(); next != null; next = queue.poll()) {
-            // The client of a cancelled entry has gone.
+            // An entry is cancelled when its client has disconnected, and is then not sent.
             if (!next.outcome().isCancelled()) {
                 batch.add(next);
                 bytes += next.entry().map(Entry::bytes).orElse(0);
@@ -125,7 +126,8 @@ final class EntryQueue {
             var outcomes = batches.send(kind, batch).iterator();
             batch.forEach(waiting -> finish(waiting, outcomes.next()));
         } catch (RuntimeException | Error e) {
-            // Behind a service that hangs, the others would each wait for a timeout of their own.
+            // The service hangs, so all waiting entries fail now. Otherwise each further batch
+            // would wait for its own timeout.
             if (e.getCause() instanceof TimeoutException) {
                 queue.drainTo(batch);
             }

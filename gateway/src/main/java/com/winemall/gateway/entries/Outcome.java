@@ -5,7 +5,7 @@ import com.winemall.gateway.problem.ProblemWriter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// What becomes of an entry when it is its turn.
+/// The result of one attempt to send an entry that has waited in the queue.
 sealed interface Outcome {
 
     /// The service has decided.
@@ -24,9 +24,9 @@ sealed interface Outcome {
 
     /// The entry is sent again.
     ///
-    /// @param keepsPlace false if it has its lot in a lottery, and asks for the result. It then
-    ///   counts as a new arrival, so that the draw does not begin before the entries that are still
-    ///   waiting take part.
+    /// @param keepsPlace false if the entry takes part in a lottery and is sent again to get the
+    ///   result. It then counts as a new arrival, so that it does not start the draw before the
+    ///   entries that are still in the queue have joined the lottery.
     record Again(Duration after, boolean keepsPlace) implements Outcome {}
 
     static Refused unavailable() {

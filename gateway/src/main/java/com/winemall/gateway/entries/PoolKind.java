@@ -5,8 +5,8 @@ import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
 import java.util.Optional;
 
-/// What a crowd can enter. Each kind has a queue of its own, so one service does not hold up the
-/// other.
+/// The kinds of pool that customers can enter. Each kind has its own queue in the gateway, so that
+/// a slow service does not hold up the entries for the other one.
 enum PoolKind {
     SALE_EVENT(UpstreamService.ORDER_SERVICE, "events", "entries"),
     COUPON_CAMPAIGN(UpstreamService.COUPON_SERVICE, "coupon-campaigns", "claims");
@@ -37,7 +37,8 @@ enum PoolKind {
         return "/batches" + suffix;
     }
 
-    /// What stands in place of the id, if this is the path of an entry of this kind.
+    /// Returns the part of the path where the pool's id belongs, without validating it. Returns
+    /// empty if the path is not that of an entry of this kind.
     Optional<String> poolIn(String path) {
         int end = path.length() - suffix.length();
         return end > prefix.length() && path.startsWith(prefix) && path.endsWith(suffix)

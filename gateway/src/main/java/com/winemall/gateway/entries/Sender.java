@@ -4,6 +4,7 @@ import java.net.InetAddress;
 
 /// Where an entry comes from, for the rate limits.
 ///
-/// @param hasPermit whether the limits have counted it already. The first click of a page has the
-///   permit of the request that opened its connection, so a crowd's clicks need no call to Redis.
+/// @param hasPermit whether the rate limits have counted the entry already. The first entry on a
+///   WebSocket uses the permit of the request that opened the connection, so the first clicks of a
+///   crowd need no call to Redis.
 public record Sender(InetAddress address, boolean hasPermit) {}

@@ -1,5 +1,5 @@
-/// Entries to sale events and claims of coupons wait here in the order of their arrival, and go to
-/// their service in batches (ADR 51).
+/// Entries to sales and claims of coupons wait here in the order of their arrival, and go to their
+/// service in batches (ADR 51).
 @NullMarked
 package com.winemall.gateway.entries;
 

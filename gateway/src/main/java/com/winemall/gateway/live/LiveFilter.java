@@ -50,7 +50,8 @@ class LiveFilter implements GlobalFilter, Ordered {
         this.settings = settings;
     }
 
-    /// After authentication, before anything that concerns the call to a service.
+    /// This filter runs after authentication, and before the filters that prepare a call to a
+    /// service.
     @Override
     public int getOrder() {
         return -90;
@@ -79,8 +80,8 @@ class LiveFilter implements GlobalFilter, Ordered {
         return pages.hasRoom(token) ? accept(exchange, token) : problems.unavailable(exchange);
     }
 
-    /// Frames are not compressed: that saves little on short ones, and takes 90 kB for each
-    /// connection.
+    /// Frames are not compressed, because compression saves little on short frames and needs 90 kB
+    /// of memory for each connection.
     private Mono<Void> accept(ServerWebExchange exchange, @Nullable Jwt token) {
         var address = RateLimiter.Client.addressOf(exchange.getRequest());
         var spec =
@@ -93,9 +94,9 @@ class LiveFilter implements GlobalFilter, Ordered {
         }
         HttpServerResponse response =
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse());
-        // The upgrade is a task of its own. Reactor Netty 1.3.9 stops its timeout for requests when
-        // it
-        // reads the request's end, and would otherwise close the WebSocket after that timeout.
+        // The upgrade runs as a separate task on the event loop, so that Reactor Netty 1.3.9 reads
+        // the end of the request first. Only then does it cancel its request timeout, which would
+        // otherwise close the WebSocket.
         var eventLoop = Schedulers.fromExecutor(((Connection) response).channel().eventLoop());
         var upgrade =
                 Mono.defer(() ->

@@ -37,7 +37,7 @@ class OpenPages implements OrderFeed.Listener, SmartLifecycle {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /// Further visitors at the same address poll.
+    /// Further visitors at the same address get no WebSocket, and their pages poll instead.
     private static final int VISITORS_PER_ADDRESS_MAX = 100;
 
     private static final byte[] RESYNC = "{\"type\":\"resync\"}".getBytes(UTF_8);
@@ -86,7 +86,8 @@ class OpenPages implements OrderFeed.Listener, SmartLifecycle {
                 && (token != null || visitors.get() < settings.max() / 2);
     }
 
-    /// Requests are accepted for some seconds longer, because clocks differ.
+    /// The token decoder accepts a token for some seconds after its expiry, because clocks differ.
+    /// A WebSocket does not get this tolerance.
     boolean hasExpired(Jwt token) {
         return !clock.instant().isBefore(Objects.requireNonNull(token.getExpiresAt()));
     }
@@ -109,15 +110,15 @@ class OpenPages implements OrderFeed.Listener, SmartLifecycle {
             visitors.incrementAndGet();
             visitorsByAddress.merge(address, 1, Integer::sum);
         } else {
-            // The feed is told inside of compute, so that it gets the requests of one customer in
-            // order.
+            // The subscription is made inside `compute`, so that the feed gets the subscriptions
+            // and unsubscriptions of one customer in the right order.
             byCustomer.compute(
                     token.getSubject(),
                     (_, others) ->
                             with(page, token, Objects.requireNonNullElse(others, List.of())));
         }
-        // As a task of its own: a failed write closes the channel while its customer is being
-        // updated.
+        // The page is removed in a separate task. A failed write can close the channel inside a
+        // `compute` for the same customer, and such calls must not be nested.
         channel.closeFuture()
                 .addListener(_ -> channel.eventLoop().execute(() -> remove(page, address)));
         if (!isRunning()) {
@@ -162,7 +163,8 @@ class OpenPages implements OrderFeed.Listener, SmartLifecycle {
 
     @Override
     public void changed(OrderFeed.Update update) {
-        // This waits for a page that is being added, whose current orders may be in this update.
+        // Unlike `get`, `computeIfPresent` waits while a page of this customer is being added. This
+        // update may contain the current orders that the new page has subscribed to.
         byCustomer.computeIfPresent(
                 update.customerId(),
                 (_, pages) -> {
@@ -216,8 +218,8 @@ class OpenPages implements OrderFeed.Listener, SmartLifecycle {
         feed.start(this);
     }
 
-    /// Tells all pages to connect again. The web server would wait for their connections as it does
-    /// for requests in progress.
+    /// Closes all connections, which makes the pages reconnect. Otherwise the web server's shutdown
+    /// would wait for these connections, as it does for requests in progress.
     @Override
     public void stop() {
         checking.dispose();

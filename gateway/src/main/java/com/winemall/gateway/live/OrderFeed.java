@@ -40,7 +40,8 @@ class OrderFeed {
             new Upstream(UpstreamService.ORDER_SERVICE, TimeoutProfile.LIVE);
     private static final Duration RECONNECT_DELAY = Duration.ofMillis(500);
 
-    /// order-service sends something every five seconds.
+    /// order-service sends a message every five seconds, so a connection that is silent for this
+    /// long is treated as broken.
     private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
 
     private static final int MESSAGE_BYTES_MAX = 8 * 1024 * 1024;
@@ -67,16 +68,17 @@ class OrderFeed {
                 .register(meters);
     }
 
-    /// Is called on an event loop.
+    /// The methods of a listener are called on an event loop.
     interface Listener {
 
-        /// The feed has a new connection, without subscriptions. Changes before it were missed.
+        /// Called when the feed has a new connection, which has no subscriptions yet. Changes that
+        /// happened while the feed was disconnected are lost.
         void connected();
 
         void changed(Update update);
     }
 
-    /// @param subject the id of an order, a sale event or a campaign
+    /// @param subject the id of an order, a sale or a campaign
     /// @param version grows with each change of the subject
     /// @param frames for the customer's pages, as JSON
     record Update(String customerId, String subject, long version, List<String> frames) {}
@@ -91,7 +93,8 @@ class OrderFeed {
         send(Map.of("unsubscribe", customer));
     }
 
-    /// Always as a task: a write on the event loop itself would overtake those of other threads.
+    /// The write is always queued as a task. A direct write on the event loop would overtake the
+    /// writes that other threads have queued.
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
     private void send(Map<String, String> request) {
         var open = channel;

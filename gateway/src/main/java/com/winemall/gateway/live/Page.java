@@ -27,13 +27,14 @@ final class Page {
     private static final Duration FRAME_WINDOW = Duration.ofSeconds(10);
     private static final int FRAMES_PER_WINDOW = 50;
 
-    /// For a close frame that the client does not read.
+    /// The gateway closes the channel itself after this time, in case the client does not react to
+    /// the close frame.
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    /// Frames that the operating system has not taken yet.
+    /// A page is disconnected as too slow if more bytes than this wait in its send buffer.
     private static final int UNSENT_BYTES_MAX = 256 * 1024;
 
-    /// Orders, events and campaigns whose newest version is remembered.
+    /// The page remembers the newest version of at most this many orders, sales and campaigns.
     private static final int VERSIONS_MAX = 200;
 
     private final Channel channel;
@@ -61,7 +62,8 @@ final class Page {
         this.onClose = onClose;
     }
 
-    /// For an entry of this page, on its event loop.
+    /// Returns the sender for the next entry of this page; only the first one has a permit already.
+    /// It must be called on the page's event loop.
     Sender sender() {
         var sender = new Sender(address, !hasEntered);
         hasEntered = true;
@@ -106,9 +108,9 @@ final class Page {
         update.frames().forEach(this::send);
     }
 
-    /// Counts a frame of the page, on its event loop.
+    /// Counts a frame that the page has sent. It must be called on the page's event loop.
     ///
-    /// @return false if it is one too many, or the connection is being closed
+    /// @return false if the page has sent too many frames, or the connection is being closed
     boolean received() {
         heardNanos = System.nanoTime();
         if (heardNanos - windowNanos > FRAME_WINDOW.toNanos()) {

@@ -25,7 +25,8 @@ class PageRequests {
         this.clock = clock;
     }
 
-    /// Ignores other frames, which some clients send to keep their connection open.
+    /// Handles the frames `watch` and `enter`. It ignores all others, which some clients send to
+    /// keep their connection open.
     void handle(Page page, String text) {
         JsonNode request;
         try {

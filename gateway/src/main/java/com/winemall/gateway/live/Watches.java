@@ -43,10 +43,12 @@ class Watches {
     /// seconds.
     private static final int FRAMES_PER_TICK = 500;
 
-    /// For all pages together. Each path costs a service a request a second.
+    /// All pages together can watch at most this many paths, because each path costs a service one
+    /// request a second.
     private static final int WATCHES_MAX = 200;
 
-    /// The service's time, which differs in each answer about a release.
+    /// Matches the service's current time in an answer about a sale. It differs in each answer, so
+    /// it is ignored when answers are compared.
     private static final Pattern NOW = Pattern.compile("\"now\":\"[^\"]*\"");
 
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
@@ -59,8 +61,8 @@ class Watches {
         this.load = load;
     }
 
-    /// Lets a page watch these paths instead of its earlier ones. Paths that are not shared with
-    /// its customer are left out, and the page goes on asking for those.
+    /// Replaces the paths that a page watches. Paths whose answers are not shared, or that its
+    /// customer may not read, are left out; the page keeps polling those.
     void replace(Page page, List<String> wanted) {
         var paths =
                 wanted.stream()
@@ -110,7 +112,7 @@ class Watches {
 
     /// One state of an answer.
     ///
-    /// @param content what tells it from other states
+    /// @param content the answer without the service's time, by which states are compared
     @SuppressWarnings("ArrayRecordComponent") // compared by content only
     private record State(String content, byte[] frame) {}
 
@@ -121,7 +123,7 @@ class Watches {
 
         private final String path;
 
-        /// With the content that each was sent last.
+        /// Maps each page to the content that it was sent last.
         private final Map<Page, String> pages = new ConcurrentHashMap<>();
 
         private final AtomicBoolean isReading = new AtomicBoolean();
@@ -142,7 +144,7 @@ class Watches {
             return this;
         }
 
-        /// Returns null if that was the last page.
+        /// Removes the page. Returns null if no page is left, which ends this watch.
         @Nullable Watch without(Page page) {
             pages.remove(page);
             return pages.isEmpty() ? null : this;
@@ -155,7 +157,8 @@ class Watches {
                 return;
             }
             push(state);
-            // What is not found is no longer read, once all pages have been told.
+            // An empty content means 404. The path is no longer read once all its pages have been
+            // told so.
             if (state.content().isEmpty() && !round.hasNext()) {
                 watches.remove(path, this);
             }
@@ -190,8 +193,8 @@ class Watches {
             }
         }
 
-        /// A frame without a body tells the page to ask for itself, which then learns what is
-        /// wrong.
+        /// Stores the answer as the latest state. A 404 becomes a frame without a body, which makes
+        /// the page send its own request and get the error. Other errors are ignored.
         private void take(ServiceCalls.Response answer) {
             var body = answer.isOk() ? ",\"body\":" + answer.body() : "";
             var content = NOW.matcher(body).replaceAll("");
@@ -201,8 +204,8 @@ class Watches {
             var before = latest;
             var frame = "{\"type\":\"resource\",\"path\":\"" + path + "\"" + body + "}";
             boolean isNews = before == null || !before.content().equals(content);
-            // An unchanged content stays the same string, which makes comparing it for each page
-            // cheap.
+            // If the content is unchanged, the same string instance is kept, so that comparing it
+            // for each page is cheap.
             latest =
                     new State(
                             before == null || isNews ? content : before.content(),

@@ -26,7 +26,8 @@ public class Load {
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
 
-    /// The lag is the least of so many probes, so that a single pause of the JVM sheds nothing.
+    /// The lag is the minimum of this many probes, so that a single pause of the JVM does not cause
+    /// load shedding.
     private static final int PROBES = 3;
 
     private final AtomicInteger entries = new AtomicInteger();
@@ -55,7 +56,8 @@ public class Load {
         var _ = outcome.whenComplete((_, _) -> entries.decrementAndGet());
     }
 
-    /// Counts a request until its response begins, so that a client that reads slowly is no load.
+    /// Counts a request only until its response begins, so that a client that reads slowly does not
+    /// count as load.
     Mono<Void> countRequest(Mono<Void> serving, ServerHttpResponse response) {
         var isCounted = new AtomicBoolean();
         Runnable end = () -> requests.addAndGet(isCounted.getAndSet(false) ? -1 : 0);
@@ -68,7 +70,7 @@ public class Load {
                 .doFinally(_ -> end.run());
     }
 
-    /// The next probe goes to the next event loop, when the last one has come back.
+    /// Probes the event loops in turn. The next probe is sent only after the previous one has run.
     @PostConstruct
     void start() {
         var loops = HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE);

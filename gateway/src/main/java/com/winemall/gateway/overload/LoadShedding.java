@@ -31,13 +31,14 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)
 class LoadShedding implements WebFilter {
 
-    /// The least urgency of RFC 9218. Pages send it with their polls.
+    /// This is the lowest urgency in the header `Priority` (RFC 9218). Pages send it when they
+    /// poll.
     private static final String BACKGROUND = "u=7";
 
     private static final String VISITORS_CONNECTION = "/api/live";
 
-    /// Browsers load a document again at different times, so that they do not all come back at
-    /// once.
+    /// The busy page reloads itself after a delay that varies, so that the browsers do not all come
+    /// back at once.
     private static final int RELOAD_SECONDS_MIN = 2;
 
     private static final int RELOAD_TIMES = 5;
@@ -108,8 +109,8 @@ class LoadShedding implements WebFilter {
                 : Priority.BUYING;
     }
 
-    /// A request that announces a body could keep the gateway waiting for it, and so fake an
-    /// overload.
+    /// Only GET requests without a body count as load. A client could announce a body and never
+    /// send it, and so fake an overload.
     private static boolean isReading(ServerHttpRequest request) {
         var headers = request.getHeaders();
         return request.getMethod().equals(HttpMethod.GET)

@@ -2,8 +2,8 @@ package com.winemall.gateway.overload;
 
 import java.time.Duration;
 
-/// What is shed when the gateway is overloaded, in the order in which it is shed. Each constant has
-/// the limits above which that happens.
+/// The kinds of work, in the order in which an overloaded gateway sheds them. Work of a priority is
+/// shed as soon as one of its limits is exceeded.
 public enum Priority {
     /// Keeping open pages up to date: pushed updates, polls, and the connections of visitors who
     /// are not logged in.

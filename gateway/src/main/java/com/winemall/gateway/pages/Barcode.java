@@ -5,7 +5,8 @@ import com.google.zxing.oned.Code128Writer;
 /// The barcode of a packing slip: Code 128, as SVG.
 final class Barcode {
 
-    /// Modules of white on each side, without which scanners find no start.
+    /// The width of the quiet zone on each side, in modules. Scanners need it to find the start of
+    /// the barcode.
     private static final int QUIET = 10;
 
     private Barcode() {}

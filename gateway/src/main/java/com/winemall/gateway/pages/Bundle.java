@@ -41,7 +41,7 @@ final class Bundle {
     private final Cache<Variant, Content> compressed =
             Caffeine.newBuilder().maximumSize(COMPRESSED_MAX).executor(Runnable::run).build();
 
-    /// By entry point and language.
+    /// The HTML documents, keyed by entry point and language.
     private final Map<List<String>, String> documents = new HashMap<>();
 
     private final Map<String, String> entryPoints = new HashMap<>();
@@ -100,7 +100,8 @@ final class Bundle {
         return assets.get(name);
     }
 
-    /// Loads an entry point, its styles and, at the same time, its texts and what it imports.
+    /// Returns the HTML tags that load an entry point and its styles, and that preload its texts
+    /// and its imports in parallel.
     private static String tags(Map<String, Output> outputs, String entryPoint, String language) {
         var entry = outputOf(outputs, entryPoint + "/index.tsx");
         var texts = outputOf(outputs, "messages/" + language + ".tsx");

@@ -17,13 +17,13 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads wines and sale events for the heads of pages and for the sitemap, as a visitor would.
+/// Reads wines and sales for the heads of pages and for the sitemap, as a visitor would.
 @Component
 class Catalogue {
 
     private static final Logger log = LoggerFactory.getLogger(Catalogue.class);
 
-    /// A page waits for the answer.
+    /// The timeout is short because the response to a page request waits for the answer.
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final int PAGE_SIZE = 100;
@@ -38,7 +38,7 @@ class Catalogue {
         this.calls = calls;
     }
 
-    /// Empty if there is no such wine; an error if that is not known.
+    /// Completes empty if there is no such wine, and fails if the service gives no usable answer.
     Mono<JsonNode> wine(String id) {
         return one("/api/products/", id);
     }
@@ -56,7 +56,8 @@ class Catalogue {
         return all(UpstreamService.ORDER_SERVICE, "/api/events?size=" + PAGE_SIZE);
     }
 
-    /// Other resources stand beside those with an id, such as `/api/products/countries`.
+    /// The id in the answer is checked, because some paths of the same form are other resources,
+    /// such as `/api/products/countries`.
     private Mono<JsonNode> one(String parent, String id) {
         return parsed(shared.getRecent(parent + id, null))
                 .filter(found -> id.equalsIgnoreCase(found.path("id").asString("")));

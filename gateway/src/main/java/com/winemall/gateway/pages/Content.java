@@ -36,7 +36,7 @@ final class Content {
         return accepted != null && accepted.contains("gzip");
     }
 
-    /// The caller must not change them.
+    /// Returns the shared array, which the caller must not change.
     byte[] bytes(boolean isGzipped) {
         return isGzipped ? gzipped : plain;
     }

@@ -56,7 +56,7 @@ class CrawlerRoutes {
                         .cache(_ -> KEPT_FOR, _ -> FAILURE_KEPT_FOR, () -> Duration.ZERO);
     }
 
-    /// Before the page that [PageRoutes] has for unknown paths.
+    /// These routes come first, because [PageRoutes] answers unknown paths with a "not found" page.
     @Bean
     @Order(0)
     RouterFunction<ServerResponse> crawlers() {
@@ -72,7 +72,7 @@ class CrawlerRoutes {
                 .build();
     }
 
-    /// The API stays open: crawlers that run scripts need it to show a page.
+    /// Crawlers may call the API, because those that run scripts need it to render a page.
     private static Mono<ServerResponse> robots(ServerRequest request) {
         return ServerResponse.ok()
                 .contentType(MediaType.TEXT_PLAIN)
@@ -103,7 +103,8 @@ class CrawlerRoutes {
                                         %s</urlset>
                                         """
                                                 .formatted(urls)))
-                // Catalogue has logged why. A part of the sitemap would unlist the rest.
+                // Catalogue has logged the cause. An incomplete sitemap is not sent, because search
+                // engines might drop the missing pages.
                 .onErrorResume(_ ->
                         ServerResponse.status(HttpStatus.SERVICE_UNAVAILABLE)
                                 .header(HttpHeaders.RETRY_AFTER, "60")

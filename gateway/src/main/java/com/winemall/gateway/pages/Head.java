@@ -18,11 +18,13 @@ record Head(
         String picture,
         @Nullable JsonNode product) {
 
-    /// For pages of members and staff, and those that do not exist.
+    /// The head of pages that search engines must not list: those for members and staff, and those
+    /// that do not exist.
     static final String UNLISTED =
             "<title>WineMall</title>\n    <meta name=\"robots\" content=\"noindex\" />";
 
-    /// While a service does not answer: the page must not drop out of the search engines.
+    /// The head that is used while a service does not answer. It has no `noindex`, so that search
+    /// engines keep the page.
     static final String PLAIN = "<title>WineMall</title>";
 
     String html() {
@@ -36,7 +38,7 @@ record Head(
         tags.add(meta("property", "og:url", url));
         tags.add(meta("property", "og:image", picture));
         if (product != null) {
-            // No text of the merchant's can end the element.
+            // Escaping `<` keeps a text of the merchant from closing the script element.
             var json = product.toString().replace("<", "\\u003c");
             tags.add("<script type=\"application/ld+json\">" + json + "</script>");
         }

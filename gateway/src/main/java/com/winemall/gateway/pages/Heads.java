@@ -36,7 +36,8 @@ class Heads {
     private final Currency currency;
     private final String seller;
 
-    /// By path. In those of wines and releases, `%s` is the wine.
+    /// The titles and descriptions by path. In those for wines and releases, `%s` stands for the
+    /// name of the wine.
     private final Map<String, Text> texts;
 
     Heads(Catalogue catalogue, ShopSettings settings, ShopView shop) throws IOException {
@@ -53,7 +54,7 @@ class Heads {
                                 new TypeReference<Map<String, Text>>() {});
     }
 
-    /// False where only adults may see the wines.
+    /// Returns false if only adults may see the wines.
     boolean isOpenToAll() {
         return isOpenToAll;
     }
@@ -63,7 +64,8 @@ class Heads {
         return texts.keySet();
     }
 
-    /// Empty if the page is about a wine or release that does not exist.
+    /// Returns the tags for the page's head, or empty if the page is about a wine or a release that
+    /// does not exist.
     ///
     /// @param page a path of `paths.json`
     Mono<String> html(String page, ServerRequest request) {
@@ -100,7 +102,8 @@ class Heads {
                                             url.resolve("/bottles/red.png").toString(),
                                             null));
                 };
-        // Catalogue has logged why. The page itself waits for the service.
+        // Catalogue has logged the cause of an error. The document is served anyway, and its script
+        // then asks the service itself.
         return head.map(Head::html).onErrorReturn(Head.PLAIN);
     }
 
@@ -170,7 +173,8 @@ class Heads {
         return wine.path("forSale").asBoolean(true);
     }
 
-    /// With its year, and its size unless it is the usual bottle.
+    /// Returns the wine's name with its vintage, and with its size unless it is a single standard
+    /// bottle.
     private String name(JsonNode wine) {
         var name = (inLanguage(wine, "name") + " " + textOr(wine, "vintage", "")).strip();
         int bottleMl = wine.path("bottleMl").asInt(USUAL_ML);

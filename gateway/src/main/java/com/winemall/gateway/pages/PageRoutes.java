@@ -27,14 +27,15 @@ import reactor.core.publisher.Mono;
 @Configuration(proxyBeanMethods = false)
 class PageRoutes {
 
-    /// Nothing of other origins, no inline scripts, no `eval`, not inside a frame.
+    /// This Content-Security-Policy forbids resources from other origins, inline scripts, `eval`,
+    /// and showing the page inside a frame.
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
                     + " connect-src 'self'; base-uri 'none'; form-action 'none';"
                     + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types";
 
-    /// For the pages that open a payment provider's window: scripts, images and calls of the
-    /// provider, and its window in a frame, which may be opened by a form.
+    /// The policy of the pages that open a payment provider's window. It allows the provider's
+    /// scripts and images, calls to the provider, and its window in a frame, which a form may open.
     private static final String PAYMENT_POLICY =
             "default-src 'none'; script-src 'self' ORIGINS; style-src 'self' 'unsafe-inline';"
                     + " img-src 'self' data: ORIGINS; connect-src 'self' ORIGINS;"

@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param directory to read the pages from at each request, for work on them; without it, the pages
-///   that were built into the gateway
-/// @param paymentOrigins whose scripts and windows `/pay/{id}` and `/identify` admit, such as
-///   `https://js.stripe.com`
-/// @param faultPanel where administrators can break the local mall; the console links to it
+/// @param directory if set, the pages are read from it at each request, which is meant for
+///   development; otherwise the pages that were built into the gateway are served
+/// @param paymentOrigins the origins whose scripts and windows the pages `/pay/{id}` and
+///   `/identify` may load, such as `https://js.stripe.com`
+/// @param faultPanel the address of the page on which administrators inject faults into the local
+///   mall; the console links to it
 @ConfigurationProperties("winemall.pages")
 record PageSettings(
         @Nullable Path directory,

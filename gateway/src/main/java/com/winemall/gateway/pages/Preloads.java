@@ -15,9 +15,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes the answers of the API that a page needs into its document, if a crowd opens that page.
-/// The page then shows without a further request. It asks for whatever is missing, so an answer
-/// that the visitor may not have, or that does not come in time, is left out.
+/// Embeds the API answers that a page needs in its document, for the pages that crowds open: a
+/// release and the coupons. The page can then be shown without a further request. An answer is left
+/// out if the visitor may not read it or if it does not come in time; the page requests whatever is
+/// missing.
 @Component
 class Preloads {
 
@@ -33,7 +34,8 @@ class Preloads {
         this.clock = clock;
     }
 
-    /// An element for the document's head; an empty string for most pages.
+    /// Returns a script element for the document's head, or an empty string if the page has no
+    /// preloads.
     ///
     /// @param page a path of `paths.json`
     Mono<String> html(String page, ServerRequest request) {
@@ -83,11 +85,11 @@ class Preloads {
                 answers.stream()
                         .map(answer -> "\"" + answer.path() + "\":" + answer.body())
                         .collect(Collectors.joining(",", "{", "}"));
-        // No text of the merchant's can end the element.
+        // Escaping `<` keeps a text of the merchant from closing the script element.
         return "\n    <script type=\"application/json\" id=\"answers\" data-second=\"%d\">%s</script>"
                 .formatted(clock.instant().getEpochSecond(), json.replace("<", "\\u003c"));
     }
 
-    /// @param path has no characters that JSON escapes, or it would not be shared
+    /// @param path needs no escaping in JSON, because shared paths have no special characters
     private record Answer(String path, String body) {}
 }

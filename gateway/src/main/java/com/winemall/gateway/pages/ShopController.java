@@ -15,8 +15,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
-/// What the law wants each visitor to find: the seller, the terms, and what is done with personal
-/// data. Answered here, so that it is there whatever service is down.
+/// Serves what the law requires a shop to show: the seller, the terms of sale and the privacy
+/// policy. The gateway answers these requests itself, so that they work while any service is down.
 @RestController
 class ShopController {
 
@@ -49,7 +49,7 @@ class ShopController {
         return view;
     }
 
-    /// The pages have it in their HTML.
+    /// This is a bean because [PageRoutes] embeds it in the HTML of the pages.
     @Bean
     ShopView shopView() {
         return view;

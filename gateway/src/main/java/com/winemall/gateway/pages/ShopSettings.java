@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param zone in which the pages tell times
-/// @param vatPercent of the price without tax; prices include it. 0 to show none on orders
-/// @param vatSince earlier orders show none
+/// @param zone the time zone in which the pages show times
+/// @param vatPercent the VAT rate, as a percentage of the net price. Prices include VAT. With 0,
+///   orders show no VAT.
+/// @param vatSince orders that were placed before this time show no VAT
 /// @param texts directory with the merchant's [LegalText]s; templates if not set
 @ConfigurationProperties("winemall.shop")
 record ShopSettings(
@@ -21,7 +22,7 @@ record ShopSettings(
         @DefaultValue("OFF") AdultsOnly adultCheck,
         @Nullable Path texts) {
 
-    /// What the pages read from their document.
+    /// Returns the HTML attributes from which the pages read these settings.
     String attributes() {
         return "data-zone=\"%s\" data-vat=\"%s\" data-vat-since=\"%s\""
                 .formatted(zone, vatPercent.toPlainString(), vatSince);

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Who sells, and under which terms.
 ///
-/// @param country two letters; customers of sellers elsewhere are told nothing about Korean rules
-/// @param withdrawalDays for which wine can be given back
+/// @param country the seller's country, in two letters; the pages mention Korean rules only if it
+///   is Korea
+/// @param withdrawalDays the number of days within which a customer can give wine back
 /// @param currency its ISO 4217 code
-/// @param currencyDigits the decimals of its minor unit, in which all amounts are
-/// @param trial whether the shop is being tried out, and sends no order
+/// @param currencyDigits the number of decimals of the currency; all amounts are in its minor unit
+/// @param trial whether the shop is in trial mode, in which no order is shipped
 /// @param terms the version in force
 /// @param privacy the version in force
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

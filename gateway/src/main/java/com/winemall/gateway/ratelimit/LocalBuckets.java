@@ -21,7 +21,7 @@ final class LocalBuckets {
                     .executor(Runnable::run)
                     .build();
 
-    /// Takes one token from each of a request's buckets, or none.
+    /// Takes one token from each of a request's buckets. If one of them is empty, it takes none.
     ///
     /// @return the time until there are enough tokens; zero if they were taken
     synchronized Duration take(List<Limit> limits) {

@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /// @param redis where the token buckets are
-/// @param timeout how long a request waits for Redis before it goes on without limits
+/// @param timeout how long a request waits for Redis before the gateway uses its [LocalBuckets]
 /// @param credentials for login and sign-up, where passwords can be guessed
 /// @param trustedProxies whose `X-Forwarded-For` is believed, as networks like `10.0.0.0/8`
 @Validated

@@ -20,7 +20,8 @@ import reactor.core.publisher.Mono;
 @Component
 public class RateLimiter {
 
-    /// An attribute of requests that have their permit already.
+    /// The name of the attribute that marks a request which the rate limits have already let
+    /// through.
     public static final String GRANTED = RateLimiter.class.getName();
 
     private static final int IPV6_NETWORK_BYTES = 8;
@@ -46,7 +47,7 @@ public class RateLimiter {
     }
 
     /// @param credentials whether the requests have passwords to check
-    /// @return one for each of the clients, which have sent a request each
+    /// @return one permit for each element of `clients`, which stands for one request
     public Mono<List<Permit>> acquire(boolean credentials, List<Client> clients) {
         var requests = clients.stream().map(client -> bucketsOf(client, credentials)).toList();
         return buckets.take(requests)
@@ -72,7 +73,8 @@ public class RateLimiter {
         return wait.isZero() ? new Permit.Granted() : new Permit.Later(wait);
     }
 
-    /// A household has one IPv4 address or 2⁶⁴ IPv6 addresses.
+    /// An IPv6 client is identified by the first 64 bits of its address, because a household has
+    /// 2⁶⁴ IPv6 addresses where it has one IPv4 address.
     static String network(InetAddress address) {
         return address instanceof Inet6Address
                 ? HexFormat.of().formatHex(address.getAddress(), 0, IPV6_NETWORK_BYTES)

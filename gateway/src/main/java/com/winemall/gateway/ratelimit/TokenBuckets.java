@@ -59,7 +59,8 @@ class TokenBuckets {
                         .build());
     }
 
-    /// For each of some requests, takes one token from all its buckets, or none.
+    /// Takes one token from each bucket of each request. A request with an empty bucket takes no
+    /// token from its other buckets.
     ///
     /// @return for each request the time until there are enough tokens; zero if they were taken
     Mono<List<Duration>> take(List<List<Limit>> requests) {

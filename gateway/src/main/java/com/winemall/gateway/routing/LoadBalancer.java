@@ -21,8 +21,8 @@ public class LoadBalancer {
     private final ServiceInstances instances;
     private final CircuitBreakerRegistry breakers;
 
-    /// Counted for each upstream, or calls that alternate between two services would always reach
-    /// the same instance of each.
+    /// Calls are counted separately for each upstream. With a single counter, calls that alternate
+    /// between two services would always reach the same instance of each.
     private final Map<Upstream, AtomicInteger> calls = new ConcurrentHashMap<>();
 
     LoadBalancer(ServiceInstances instances, CircuitBreakerRegistry breakers) {

@@ -42,7 +42,8 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
         return read(exchange, (complete, _) -> chain.filter(complete));
     }
 
-    /// Answers the request if its body is too large or incomplete.
+    /// Reads the body and passes it on. If the body is too large or incomplete, it responds with a
+    /// problem document instead.
     ///
     /// @param then is given the body, and an exchange from which it can be read again
     public Mono<Void> read(

@@ -46,7 +46,7 @@ class ServiceInstances {
         this.addresses = parse(content);
     }
 
-    /// Never empty.
+    /// Returns at least one address.
     List<URI> of(UpstreamService service) {
         return addresses.getOrDefault(service, List.of());
     }
@@ -74,7 +74,8 @@ class ServiceInstances {
             if (!current.equals(content)) {
                 content = current;
                 addresses = parse(current);
-                // An instance that comes back at the same address is a new process.
+                // The breakers are reset because an instance that comes back at the same address is
+                // a new process.
                 breakers.getAllCircuitBreakers().forEach(CircuitBreaker::reset);
                 log.atInfo().addKeyValue("instances", addresses).log("service instances changed");
             }

@@ -8,18 +8,19 @@ public enum TimeoutProfile {
     CREDENTIALS,
     /// Waits for the payment provider and for the stock to be committed.
     PAYMENT,
-    /// Entering a sale event or claiming a coupon, with thousands of others.
+    /// Entering a sale or claiming a coupon, which thousands of customers do at the same time.
     ENTRY,
-    /// With `Prefer: wait`: the timeout comes on top of the seconds the client asked for.
+    /// Requests with `Prefer: wait`. The seconds that the client asks for are added to the timeout.
     WAITING,
     /// Operators' calls that reach several services.
     OPERATIONS,
     AUDIT,
-    /// Files with any number of rows, as fast as the client reads them.
+    /// Downloads of files with any number of rows, which take as long as the client needs to read
+    /// them.
     EXPORT,
     /// OpenAPI documents, which a service generates on the first request.
     DOCUMENTS,
-    /// What the gateway reads to keep open pages up to date. Their own connections end at the
-    /// gateway.
+    /// The gateway's own calls that keep open pages up to date. The WebSockets of the pages end at
+    /// the gateway and are not passed on to a service.
     LIVE
 }

@@ -57,8 +57,8 @@ class UpstreamErrors implements GlobalFilter, Ordered {
         return problems.unavailable(exchange);
     }
 
-    /// Reads short bodies completely before it writes the status, which could not be changed
-    /// afterwards.
+    /// Reads a short body completely before it writes the status. If the body breaks off, the
+    /// status can then still be changed to 503.
     private static final class CompleteResponse extends ServerHttpResponseDecorator {
 
         private static final int SHORT_BODY_BYTES = 16 * 1024;

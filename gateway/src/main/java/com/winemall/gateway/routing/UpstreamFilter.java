@@ -71,7 +71,7 @@ class UpstreamFilter implements GlobalFilter, Ordered {
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     }
 
-    /// The service closed an idle connection in the moment it was used again.
+    /// Whether the service may have closed an idle connection just as the gateway reused it.
     private static boolean wasStale(Throwable failure) {
         return failure instanceof IOException && !(failure instanceof ConnectException);
     }

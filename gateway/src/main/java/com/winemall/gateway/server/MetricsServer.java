@@ -15,8 +15,9 @@ import reactor.core.scheduler.Schedulers;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 
-/// Serves the metrics on a port of their own, because the gateway's is public. Spring Boot's
-/// management port would take the health checks along, which load balancers ask on the public one.
+/// Serves the metrics on a separate port, because the gateway's port is public. Spring Boot's
+/// management port is not used: it would also move the health checks, which load balancers request
+/// on the public port.
 @Component
 public class MetricsServer implements SmartLifecycle {
 
@@ -39,7 +40,7 @@ public class MetricsServer implements SmartLifecycle {
                                                         .sendString(scrape)));
     }
 
-    /// The port that it listens on, also if the setting is 0.
+    /// Returns the actual port, which differs from the setting if that is 0.
     public int port() {
         return Objects.requireNonNull(running).port();
     }

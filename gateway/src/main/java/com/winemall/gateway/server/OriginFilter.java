@@ -21,8 +21,8 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/// CORS. Behind a proxy that is not set up, the shop's own pages look foreign, so a refusal says
-/// what to set.
+/// Applies the CORS rules. Behind a misconfigured proxy, requests of the shop's own pages look like
+/// cross-origin requests, so a refusal says which setting to change.
 @Component
 class OriginFilter implements WebFilter {
 
@@ -32,7 +32,7 @@ class OriginFilter implements WebFilter {
             "If these are the shop's own pages, set winemall.shop.url to their origin, and let the"
                     + " proxy pass the Host header";
 
-    /// Any client can cause a refusal.
+    /// Warnings are throttled because any client can cause a refusal.
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
 
     private final CorsProcessor processor = new DefaultCorsProcessor();

@@ -10,8 +10,9 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/// Adds security headers, the trace id, under which a request is found in the logs, and the time
-/// for the pages' countdowns: `Date` has only seconds.
+/// Adds security headers, the trace id under which the request is found in the logs, and the
+/// server's time in milliseconds. The pages' countdowns need that time, because the header `Date`
+/// has only seconds.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 2)
 class ResponseHeaders implements WebFilter {

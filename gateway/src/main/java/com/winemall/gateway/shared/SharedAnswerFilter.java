@@ -17,12 +17,13 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /// Serves the requests of the shop's own pages from the [SharedAnswers]. Staff and other clients of
-/// the API get a fresh response each time. Only good answers are shared. After a refusal, each
-/// request goes to the service as any other does; while the service does not respond, none does.
+/// the API get a fresh response each time. Only answers with status 200 are shared: after any other
+/// status, each request is routed to the service as usual. If the service does not respond, the
+/// requests get a 503 without being routed.
 @Component
 class SharedAnswerFilter implements GlobalFilter, Ordered {
 
-    /// After authentication and limits, before the service is called.
+    /// This filter runs after authentication and rate limits, and before the service is called.
     private static final int ORDER = -50;
 
     private final SharedAnswers answers;

@@ -20,19 +20,20 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Reads each [Resource] for all who ask for it within a second. The gateway asks with headers of
-/// its own, so no visitor can change what the others get.
+/// Reads each [Resource] once for all callers that ask for it within the same second. The gateway
+/// sends its own headers to the service, so no visitor can change what the others get.
 @Component
 public class SharedAnswers {
 
     private static final Duration SHARED_FOR = Duration.ofSeconds(1);
     private static final int PATHS_MAX = 1_000;
 
-    /// Documents have no rate limit, so only a few calls for paths that may not exist are under way
-    /// at a time. They cannot hold up the paths that were found lately.
+    /// Requests for HTML documents have no rate limit, so only this many calls for paths that may
+    /// not exist run at a time. Paths that were found recently are exempt, so such calls cannot
+    /// hold them up.
     private static final int UNKNOWN_CALLS_MAX = 8;
 
-    /// How old an answer may be that is better than waiting for a new one.
+    /// [#getRecent] returns an answer up to this age instead of waiting for a new one.
     private static final Duration RECENT = Duration.ofSeconds(15);
 
     private final Cache<String, Mono<ServiceCalls.Response>> answers =
@@ -100,7 +101,8 @@ public class SharedAnswers {
                         || AccessToken.isOfStaff(reader));
     }
 
-    /// Where the service wants a login, it gets the token of the first reader in this second.
+    /// If the resource needs a login, the call is made with the token of the first reader in this
+    /// second.
     private Mono<ServiceCalls.Response> read(Resource resource, String path, @Nullable Jwt reader) {
         Map<String, String> headers =
                 reader != null && needsLogin(resource)

@@ -27,8 +27,8 @@ import org.springframework.web.server.WebFilterChain;
 import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 import reactor.core.publisher.Mono;
 
-/// Traces and times each request, from the first filter until the response has been written.
-/// Spring's observation of the same took a fifth of the processor time of a request.
+/// Traces and times each request, from the first filter until the response has been written. It
+/// replaces Spring's observation of requests, which took a fifth of a request's processor time.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
@@ -86,7 +86,8 @@ class TracedRequests implements WebFilter, WebHttpHandlerBuilderCustomizer {
                 .register(meters);
     }
 
-    /// Clients can send any method; each would become a time series.
+    /// Unknown methods share one tag. Clients can send any method, and each would otherwise become
+    /// a time series.
     private static String method(ServerHttpRequest request) {
         return METHODS.contains(request.getMethod()) ? request.getMethod().name() : OTHER;
     }

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// @param ticket the order of arrival
 /// @param reference the id of what the admission becomes, such as an order
 /// @param request identifies a repeated request
-/// @param number among the admitted, from 1; null while waiting
-/// @param arrivedAt at the gateway, but never before the arrival that Redis decided before it
+/// @param number the position among the pool's admissions, from 1; null while the person waits
+/// @param arrivedAt when the request reached the gateway, but never earlier than the previous
+///   arrival that Redis decided
 /// @param admittedAt equal to `arrivedAt` unless the person waited in the queue
 public record Admission(
         UUID poolId,

@@ -14,7 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// The admissions of a pool in order, as lines of JSON. Each line contains the SHA-256 hash of the
 /// line before it, so a change to one line changes all that follow.
 ///
-/// A person appears as the hash of the pool's id and their own, which only they can compute.
+/// A person appears under a pseudonym: the hash of the pool's id and the person's id. Other
+/// customers do not know that id, so they cannot compute it.
 public class AdmissionLog {
 
     private static final int CHUNK = 1_000;

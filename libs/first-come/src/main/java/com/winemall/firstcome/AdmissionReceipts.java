@@ -61,7 +61,7 @@ public class AdmissionReceipts {
     }
 
     /// The first signatures of a JVM take ten times as long as later ones, and the first winners of
-    /// a release would wait for them. These are thrown away.
+    /// a release would wait for them. So some dummy receipts are signed at startup.
     @EventListener(ApplicationReadyEvent.class)
     void warmUp() {
         Thread.ofPlatform()

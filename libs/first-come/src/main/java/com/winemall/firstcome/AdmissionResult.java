@@ -3,8 +3,8 @@ package com.winemall.firstcome;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The answer to a request for units. Sale events answer nearly each case differently; campaigns
-/// have no waiting room or quantity, and name the cases that they cannot get.
+/// The answer to a request for units. Sales respond differently to nearly every case. Coupon
+/// campaigns have no waiting room and no quantity, so some of the cases cannot occur for them.
 public sealed interface AdmissionResult {
 
     /// The person has the units.

@@ -4,5 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A row of `place`.
 ///
-/// @param code why it was refused, or the name under which its end is counted
+/// @param code the reason why the admission was refused, or the name under which the statistics
+///   count its end
 record AdmissionRow(Admission admission, AdmissionState state, @Nullable String code) {}

@@ -31,7 +31,7 @@ public class AdmissionService {
 
     private static final Logger log = LoggerFactory.getLogger(AdmissionService.class);
 
-    /// Codes of the scripts for which the request is repeated here.
+    /// With these replies of the scripts, the request is not decided yet and has to be repeated.
     private static final String NOT_READY = "NOT_READY";
 
     private static final String UNWRITTEN = "UNWRITTEN";
@@ -55,8 +55,9 @@ public class AdmissionService {
     private final Duration timeout;
     private final SecureRandom random = new SecureRandom();
 
-    /// Answers for pools that Redis does not have and will not get. Cached, because requests of
-    /// many people would otherwise take the database connections that a rebuild needs.
+    /// The answers for pools that are unknown or settled, and so will not be rebuilt in Redis. They
+    /// are cached, because the requests of a crowd would otherwise take the database connections
+    /// that a rebuild needs.
     private final Cache<UUID, Optional<AdmissionResult>> absentPools;
 
     AdmissionService(
@@ -98,7 +99,7 @@ public class AdmissionService {
 
     /// Decides about arrivals in their order, with one call of Redis and one commit.
     ///
-    /// @param arrivals at most some hundred: Redis does nothing else meanwhile
+    /// @param arrivals a few hundred at most, because Redis does nothing else while it decides them
     /// @return one for each arrival
     public List<Attempt> attempt(UUID poolId, List<Arrival> arrivals) {
         if (arrivals.isEmpty()) {
@@ -118,7 +119,8 @@ public class AdmissionService {
         for (int i = 0; i < arrivals.size(); i++) {
             var reply = entered.replies().get(i);
             attempts.add(attempt(reply, arrivals.get(i).person(), refusals));
-            // They waited for people who came early, or for their own entry, which is written now.
+            // These arrivals can be repeated at once. They had to wait for the lottery's draw or
+            // for their own entry to be stored, and the write above has advanced both.
             if (reply.text(0).equals(BEHIND)
                     || (reply.text(0).equals(UNWRITTEN) && !entries.isEmpty())) {
                 repeated.add(i);
@@ -131,8 +133,9 @@ public class AdmissionService {
         return attempts;
     }
 
-    /// With new references: an earlier attempt may have become an admission that PostgreSQL
-    /// refused. Its row keeps the reference, and a second one with it could never be stored.
+    /// Repeats the arrivals with new references. An earlier attempt may have become an admission
+    /// that PostgreSQL refused. Its row keeps the reference, so a second row with the same
+    /// reference could never be stored.
     private List<Attempt> repeat(UUID poolId, List<Arrival> arrivals) {
         return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
     }
@@ -140,7 +143,7 @@ public class AdmissionService {
     /// Stores the entries with one commit. If that fails for another reason than an outage, each is
     /// stored alone, so that an entry with an error fails only its own person.
     ///
-    /// @return why entries were not stored, by their ids
+    /// @return the reason for each entry that was not stored, by the entry's id
     private Map<String, String> write(List<Entry> entries) {
         try {
             return writeTogether(entries);
@@ -203,7 +206,8 @@ public class AdmissionService {
         };
     }
 
-    /// Empty if the pool will be in Redis soon.
+    /// Returns the answer for a pool that Redis does not have. Returns empty if the pool exists and
+    /// is not settled, because it will then be in Redis soon.
     private Optional<AdmissionResult> unlessExpected(UUID poolId) {
         var pool = pools.find(poolId);
         if (pool.isEmpty()) {
@@ -231,7 +235,8 @@ public class AdmissionService {
             case "IN_LOTTERY" -> inLottery(reply);
             case "NOT_ENTERED" -> new AdmissionStatus.NotEntered();
             case UNWRITTEN -> stored(poolId, person, new AdmissionResult.NotReady());
-            // Redis does not know the pool, or only a later ticket of this person.
+            // Redis does not have the pool, or the person's last ticket has ended and only
+            // PostgreSQL knows the earlier ones.
             default -> stored(poolId, person, new AdmissionStatus.NotEntered());
         };
     }
@@ -258,7 +263,8 @@ public class AdmissionService {
     private LeaveResult tryToLeave(UUID poolId, UUID person) {
         var reply = scripts.leave(poolId, person, lotteries.lotOf(poolId, person));
         return switch (reply.text(0)) {
-            // Refused if the pool was rebuilt meanwhile, with the person still in its queue.
+            // The write is refused if the pool was rebuilt meanwhile. The person is then still in
+            // the queue, and has to leave again.
             case "LEFT" ->
                     writer.write(reply.entries(1)).stream().limit(1).allMatch(Optional::isEmpty)
                             ? LeaveResult.LEFT
@@ -269,7 +275,7 @@ public class AdmissionService {
         };
     }
 
-    /// Counts a request that was refused before it came here.
+    /// Counts a request in the statistics that the pool's owner refused before it reached the pool.
     public void count(UUID poolId, String code) {
         scripts.count(poolId, code);
     }

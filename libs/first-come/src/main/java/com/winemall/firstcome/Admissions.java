@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/// What becomes of admissions. The pool's owner calls these methods in the transaction in which it
-/// happens. Redis is updated after the commit, exactly once.
+/// Records that the units of admissions were sold or given back. The pool's owner calls these
+/// methods in the transaction that makes the change. Redis is updated after the commit, exactly
+/// once.
 public class Admissions {
 
     private final JdbcPools pools;
@@ -25,8 +26,8 @@ public class Admissions {
         this.clock = clock;
     }
 
-    /// Gives the units back: to the first in the queue, or for sale. Unknown references and
-    /// admissions that were released before are ignored.
+    /// Gives the units back to the pool, where the people in the queue get them first. Unknown
+    /// references and admissions that were released before are ignored.
     ///
     /// @param code the name under which it is counted, such as `timedOut`
     public void release(Collection<UUID> references, String code) {
@@ -37,7 +38,7 @@ public class Admissions {
                 code);
     }
 
-    /// The units are paid. They can still be released later.
+    /// Marks the units as sold, once they are paid. They can still be released later.
     public void sell(Collection<UUID> references, String code) {
         end(references, List.of(AdmissionState.ADMITTED), AdmissionState.SOLD, code);
     }
@@ -48,7 +49,7 @@ public class Admissions {
 
     /// All admissions, sold and returned ones too, by [Admission#number].
     ///
-    /// @param after the number before the first result
+    /// @param after only admissions with a higher number are returned
     public List<Admission> admitted(UUID poolId, long after, int limit) {
         return admissions.admitted(poolId, after, limit);
     }

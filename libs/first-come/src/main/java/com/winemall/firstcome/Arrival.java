@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A request to enter a pool.
 ///
-/// @param reference a new id for what the admission would become; the admission may have another
+/// @param reference a new id for what the admission would become, such as an order. The admission
+///   may end up with another id, for example if the arrival is repeated.
 /// @param request identifies a repeated request, which gets the stored answer
 /// @param ticket issued by the waiting room
 /// @param wave null if the pool opens to all at once
@@ -34,7 +35,8 @@ public record Arrival(
         this(person, reference, request, quantity, ticket, wave, null, Lottery.WINDOW_MIN);
     }
 
-    /// For a caller that has waited, and asks again.
+    /// Returns this arrival without its time, so that a caller who has waited and asks again counts
+    /// as arriving now.
     Arrival later() {
         return new Arrival(person, reference, request, quantity, ticket, wave, null, lotteryWindow);
     }

@@ -2,17 +2,18 @@ package com.winemall.firstcome;
 
 import java.time.Duration;
 
-/// What became of an arrival, without waiting for anything but the commit.
+/// The result of one attempt to decide an arrival. An attempt waits only for the commit; for
+/// anything else it returns [Again].
 public sealed interface Attempt {
 
     record Decided(AdmissionResult result) implements Attempt {}
 
     /// The arrival has to be repeated.
     ///
-    /// @param keepsPlace true if its turn in the waiting room is about to come, or if it depends on
-    ///   a write or a rebuild in progress. False if it is in the lottery of an opening that is
-    ///   about to come: it then asks for its result as a new arrival, behind those that are still
-    ///   on their way to the lottery.
+    /// @param keepsPlace true if the arrival waits for its turn in the waiting room, or for a write
+    ///   or a rebuild in progress. False if it takes part in a lottery that is about to be drawn.
+    ///   It then asks for its result as a new arrival, behind the entries that have yet to join the
+    ///   lottery.
     record Again(Duration after, boolean keepsPlace) implements Attempt {
 
         public Again(Duration after) {

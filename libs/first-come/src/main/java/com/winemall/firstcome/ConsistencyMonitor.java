@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
-/// Compares the unit counts of Redis and PostgreSQL. A pool that differs for longer than the
-/// entries of a crashed instance can explain is compared once more while its row is locked, and
-/// paused if it still differs.
+/// Compares the unit counts of Redis and PostgreSQL. They may differ for a while, until the entries
+/// of a crashed instance are taken over. If a pool differs for longer than that, it is compared
+/// once more while its row is locked, and paused if it still differs.
 ///
 /// Usually Redis is compared with the row in `pool`, which needs no query. A full audit also counts
 /// the rows in `place`; a coupon campaign may have a million.
@@ -59,7 +59,7 @@ class ConsistencyMonitor {
     /// Does nothing until the interval has passed.
     ///
     /// @param inRedis read after `rows`; pools that could not be read are missing
-    /// @param unsynced pools of which Redis has not learned all ended admissions
+    /// @param unsynced the pools with ended admissions that are not applied in Redis yet
     void compare(List<PoolRow> rows, Map<UUID, RedisPool> inRedis, Set<UUID> unsynced) {
         var now = clock.instant();
         if (now.isBefore(lastAudit.plus(settings.auditInterval()))) {
@@ -79,7 +79,8 @@ class ConsistencyMonitor {
             } else if (redisPool == null
                     || unsynced.contains(id)
                     || PoolAudits.driftFromRow(pool, 0, redisPool) > 0) {
-                // Mostly changes in progress, because the two were not read at the same time.
+                // Such a difference usually comes from changes in progress, because Redis and
+                // PostgreSQL were not read at the same time. So both are read again.
                 differing += check(pool, () -> audits.driftFromRow(id));
             }
         }

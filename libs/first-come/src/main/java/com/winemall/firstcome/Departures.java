@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Takes people whose accounts were deleted out of all queues. Each is a row of `departure` until
-/// that is done, so a crash or an outage of Redis only delays it.
+/// Takes former customers out of all queues. Each of them has a row in `departure` until that is
+/// done, so a crash or an outage of Redis only delays it.
 public class Departures extends LeasedCalls<UUID> {
 
     private static final int CALLS_MAX = 20;
@@ -29,7 +29,8 @@ public class Departures extends LeasedCalls<UUID> {
         this.service = service;
     }
 
-    /// They leave after the commit of the transaction under way. May be repeated.
+    /// Takes these people out of the queues after the current transaction has committed. Calling it
+    /// again for the same people is harmless.
     public void add(Collection<UUID> people) {
         jdbc.sql(
                         """

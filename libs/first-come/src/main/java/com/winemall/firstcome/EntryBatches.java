@@ -29,7 +29,8 @@ public class EntryBatches {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatches.class);
 
-    /// The sagas of a crowd's winners end within this time after its last batch has arrived.
+    /// The [Rush] lasts this long after the last batch of a crowd, which is enough for the sagas of
+    /// the winners to end.
     private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
 
     private final JwtDecoder tokens;
@@ -85,7 +86,8 @@ public class EntryBatches {
                 slots.forEach(slot -> slot.decision = decisions.next());
             } catch (RuntimeException e) {
                 if (slots.size() > 1 && !AdmissionService.isOutage(e)) {
-                    // A person who was admitted before the exception is told so now.
+                    // Each entry is decided again alone, so that only the faulty one fails. A
+                    // person who was admitted before the exception now gets that admission.
                     slots.forEach(slot -> decide(poolId, List.of(slot)));
                 } else {
                     var refusal = refusal(problemOf(e, poolId));
@@ -124,7 +126,8 @@ public class EntryBatches {
         });
     }
 
-    /// An idempotent request that is repeated has its stored body as a string.
+    /// The body of a repeated idempotent request is the stored JSON string, which must not be
+    /// encoded again.
     private Reply encoded(ResponseEntity<?> response) {
         var body =
                 response.getBody() instanceof String stored

@@ -96,7 +96,8 @@ class EntryWriter implements CommitOwner {
                 .toList();
     }
 
-    /// If this fails, the entries are taken over later and found to be stored.
+    /// Removes the stored entries from their streams in Redis. If this fails, an instance takes
+    /// them over later and finds that they are already stored.
     private void acknowledge(List<Entry> entries, Set<String> refused) {
         entries.stream()
                 .collect(Collectors.groupingBy(Entry::poolId))
@@ -149,7 +150,8 @@ class EntryWriter implements CommitOwner {
         void decide(Entry entry) {
             var pool = poolRows.get(entry.poolId());
             if (pool == null || entry.epoch() != pool.epoch()) {
-                // Redis was rebuilt since, without this entry.
+                // The pool was rebuilt in Redis after this entry was decided, and the rebuilt pool
+                // does not include it.
                 refusals.put(entry.id(), "STALE");
                 return;
             }
@@ -254,7 +256,8 @@ class EntryWriter implements CommitOwner {
             notifyOwner(
                     inState(AdmissionState.LEFT, row -> UNSERVED.equals(row.code())),
                     owner::unserved);
-            // Redis has to learn of refusals.
+            // Redis still counts the units of refused admissions as held, so their pools are
+            // reconciled.
             inState(AdmissionState.REFUSED).stream()
                     .map(Admission::poolId)
                     .distinct()

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /// @param receiptKey signs the [AdmissionReceipts]: a private JWK on P-256
-/// @param batchMax requests whose entries share a commit
+/// @param batchMax the maximum number of requests whose entries share a commit
 /// @param timeout for a request that depends on a write in progress or on a rebuild of Redis
 /// @param reconcileInterval between two comparisons of a pool in Redis and in PostgreSQL
 /// @param takeoverDelay after which an instance stores the entries that another one has not stored

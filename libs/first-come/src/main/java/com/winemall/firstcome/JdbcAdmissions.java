@@ -34,7 +34,8 @@ class JdbcAdmissions {
         this.jdbc = jdbc;
     }
 
-    /// The rows of these tickets, and the live rows of these people.
+    /// Returns the rows with the tickets of these admissions, and all waiting or admitted rows of
+    /// the same people.
     List<AdmissionRow> related(Collection<Admission> admissions) {
         return jdbc.sql(
                         COLUMNS
@@ -152,7 +153,7 @@ class JdbcAdmissions {
                 .optional();
     }
 
-    /// The person's live admission, or the last one that was sold.
+    /// Returns the person's latest admission that is waiting, admitted or sold.
     Optional<AdmissionRow> ofPerson(UUID poolId, UUID person) {
         return jdbc.sql(
                         COLUMNS
@@ -181,7 +182,7 @@ class JdbcAdmissions {
                 .list();
     }
 
-    /// The admissions that Redis has to know, by ticket.
+    /// Returns the admissions that a rebuild restores in Redis, in the order of their tickets.
     List<AdmissionRow> current(UUID poolId, long after, int limit) {
         return jdbc.sql(
                         COLUMNS
@@ -227,7 +228,8 @@ class JdbcAdmissions {
                 .list();
     }
 
-    /// These ends are applied in Redis. An admission that has ended again since stays unsynced.
+    /// Records that Redis has applied these ends. An admission whose state has changed again
+    /// meanwhile, from sold to released, stays unsynced.
     void synced(List<UnsyncedEnd> ends) {
         jdbc.sql(
                         """

@@ -180,7 +180,8 @@ class JdbcPools {
                 .update();
     }
 
-    /// Counts the ends that a rebuilt Redis will not count.
+    /// Adds the unsynced ends of admissions to the statistics. Redis normally counts an end when it
+    /// applies it, but a rebuilt or deleted pool will never apply these.
     void countUnsynced(UUID poolId) {
         jdbc.sql(
                         """

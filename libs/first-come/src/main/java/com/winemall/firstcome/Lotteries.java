@@ -40,7 +40,8 @@ public class Lotteries {
         return known.get(poolId, this::read);
     }
 
-    /// What may be published before the pool has closed; null if it has no lottery.
+    /// Returns the hash of the pool's secret, which may be published before the pool has closed.
+    /// Returns null if the pool has no lottery.
     public @Nullable String hashOf(UUID poolId) {
         return of(poolId).map(Lottery::hash).orElse(null);
     }

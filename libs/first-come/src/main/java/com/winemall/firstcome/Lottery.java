@@ -4,9 +4,10 @@ import com.winemall.starter.secret.Sha256;
 import java.time.Duration;
 import java.util.HexFormat;
 
-/// Orders the people who enter a pool shortly before its opening. Its hash is published from the
-/// start, so that the shop cannot change it later. The secret itself is published with the
-/// [AdmissionLog], so that customers cannot compute their lots beforehand and choose an account.
+/// Orders the people who enter a pool shortly before its opening. The hash of the secret is
+/// published from the start, so that the shop cannot change the secret later. The secret itself is
+/// published only at the end, with the [AdmissionLog], so that customers cannot compute their lots
+/// beforehand and choose the account with the best one.
 ///
 /// @param secret 64 hexadecimal digits
 public record Lottery(String secret) {

@@ -45,7 +45,8 @@ public class PoolAudits {
                 PoolAudit::drift);
     }
 
-    /// Without the lock, a large pool may change faster than its admissions can be counted.
+    /// Audits the pool while its row is locked. Without the lock, a large pool may change faster
+    /// than its admissions can be counted.
     long driftWhileLocked(UUID poolId) {
         return transaction.execute(_ -> {
             pools.lock(List.of(poolId));

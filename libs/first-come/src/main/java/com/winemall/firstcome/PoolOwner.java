@@ -30,8 +30,9 @@ public interface PoolOwner {
     /// @param at when they had these positions; they may have been admitted since
     void moved(List<QueuePosition> head, Instant at);
 
-    /// Before the pool is locked to be settled, perhaps more than once. An owner that changes pools
-    /// while it holds a lock of its own takes that lock here, so that both have the same order.
+    /// Called before the pool is locked to be settled, perhaps more than once. If the owner changes
+    /// pools elsewhere while it holds a lock of its own, it must take that lock here. The two locks
+    /// are then always taken in the same order, which avoids deadlocks.
     default void settling(UUID poolId) {}
 
     /// The pool is closed and all its admissions are stored.

@@ -58,7 +58,7 @@ class PoolReconciler {
     /// Does nothing if the two agree and nothing is pending.
     ///
     /// @param pool read before `inRedis`
-    /// @param unsynced whether Redis has not learned of all ended admissions
+    /// @param unsynced whether the pool has ended admissions that are not applied in Redis yet
     void reconcile(PoolRow pool, RedisPool inRedis, boolean unsynced) {
         if (pool.state() != PoolState.SETTLED) {
             boolean lost = isLost(inRedis, pool);
@@ -125,8 +125,8 @@ class PoolReconciler {
         });
     }
 
-    /// The lock keeps others from storing admissions that would be missing in Redis. From now on,
-    /// entries of the earlier epoch are refused.
+    /// Locks the pool's row, so that no other instance stores an admission that the rebuilt pool
+    /// would miss. After the commit, entries of the earlier epoch are refused.
     private Optional<PoolRow> rebuildLocked(UUID poolId) {
         var locked = pools.lock(List.of(poolId)).get(poolId);
         if (locked == null || !isLost(scripts.read(poolId), locked)) {
@@ -206,12 +206,14 @@ class PoolReconciler {
             return;
         }
         statistics.save(poolId);
-        // Before the commit: a settled pool is not reconciled again after a crash.
+        // The expiry is set before the commit. A settled pool is not reconciled again, so a crash
+        // right after the commit would leave its keys in Redis forever.
         scripts.expire(poolId, RETENTION);
         transaction.executeWithoutResult(_ -> {
             owner.settling(poolId);
             if (pools.changeState(poolId, List.of(PoolState.CLOSED), PoolState.SETTLED, null)) {
-                // Not earlier, because stored entries may still have admitted people.
+                // The queue is ended only now, because until all entries were stored, one of them
+                // could still admit a waiting person.
                 var waiting = admissions.endWaiting(poolId, clock.instant());
                 if (!waiting.isEmpty()) {
                     owner.unserved(waiting);

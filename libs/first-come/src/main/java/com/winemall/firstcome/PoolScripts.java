@@ -40,7 +40,8 @@ import org.springframework.data.redis.core.script.RedisScript;
 /// run nevertheless; a [ReconcilerWorker] stores the entries that it made.
 class PoolScripts {
 
-    /// Entries, people or ended admissions in one call of Redis or PostgreSQL.
+    /// The maximum number of entries, people or ended admissions in one call of Redis or
+    /// PostgreSQL.
     static final int CHUNK = 500;
 
     private static final int POSITIONS_MAX = 200;
@@ -85,7 +86,8 @@ class PoolScripts {
         return new Entered(reply.entries(0), reply.replies(1));
     }
 
-    /// Goes on with a draw that no arrival has asked for, or not to its end.
+    /// Runs a lottery's draw that is due, if no arrival has started it or the last script did not
+    /// finish it.
     List<Entry> draw(UUID poolId) {
         return run(Script.ENTER, poolId, writer, CHUNK).entries(0);
     }
@@ -114,10 +116,11 @@ class PoolScripts {
         run(Script.COUNT, poolId, code);
     }
 
-    /// PostgreSQL has stored these entries.
+    /// Tells Redis that PostgreSQL has stored these entries.
     ///
-    /// @param refused ids of entries. Such an admission is never confirmed to a repeated request:
-    ///   it counts as not stored until it has ended in Redis, too.
+    /// @param refused the ids of the entries that PostgreSQL refused. Redis treats a refused
+    ///   admission as not stored until it has ended there, too, so it is never confirmed to a
+    ///   repeated request.
     void stored(UUID poolId, List<Entry> entries, Set<String> refused) {
         List<Object> arguments = new ArrayList<>();
         for (var entry : entries) {
@@ -137,7 +140,7 @@ class PoolScripts {
         run(Script.STORED, poolId, arguments.toArray());
     }
 
-    /// An admission has ended in PostgreSQL.
+    /// Tells Redis that an admission has ended in PostgreSQL.
     ScriptReply end(UnsyncedEnd end) {
         return run(
                 Script.END,

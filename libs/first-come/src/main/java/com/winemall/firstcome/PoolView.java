@@ -16,7 +16,8 @@ public record PoolView(
         long withdrawn,
         long waiting) {
 
-    /// Free units are kept for the people in the queue.
+    /// A pool with a queue counts as sold out, because any free units are kept for the people in
+    /// the queue.
     public boolean soldOut() {
         return free == 0 || waiting > 0;
     }

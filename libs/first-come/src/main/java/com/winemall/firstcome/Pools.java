@@ -46,7 +46,7 @@ public class Pools {
         this.transaction = transaction;
     }
 
-    /// An existing pool is not changed.
+    /// Creates and opens the pool. If it exists already, it is not changed.
     public void open(PoolTerms terms) {
         change(terms.poolId(), () -> rows.insert(terms));
     }
@@ -95,7 +95,8 @@ public class Pools {
                                 null));
     }
 
-    /// The pool in Redis, or in PostgreSQL if Redis does not answer.
+    /// Returns the pool's counts from Redis, or from PostgreSQL if Redis does not answer or has no
+    /// current copy of the pool.
     public Optional<PoolView> find(UUID poolId) {
         return Optional.ofNullable(findAll(List.of(poolId)).get(poolId));
     }

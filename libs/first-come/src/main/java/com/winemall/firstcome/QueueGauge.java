@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/// Every instance counts the same rows.
+/// Reports how many people wait in the queues of all pools. Every instance counts the same rows, so
+/// the values of several instances must not be added up.
 class QueueGauge {
 
     private final JdbcClient jdbc;

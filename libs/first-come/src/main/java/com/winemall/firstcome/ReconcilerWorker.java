@@ -53,8 +53,8 @@ class ReconcilerWorker extends Worker {
         return 2;
     }
 
-    /// Not paced by the wall clock: if that is set back, this would wait as long, and so would a
-    /// stop.
+    /// The loop is timed with `nanoTime`. If it used the wall clock and that was set back, the next
+    /// run and a shutdown would both be delayed by the same amount.
     @Override
     protected void work() throws InterruptedException {
         long nextRun = System.nanoTime();

@@ -7,7 +7,7 @@ import java.time.Duration;
 /// @param unwritten admitted units that PostgreSQL has not stored yet
 /// @param entries of the stream that PostgreSQL has not stored yet
 /// @param sameRun whether Redis has not been restarted since the pool was built
-/// @param rebuilding for how long; zero if it is not
+/// @param rebuilding how long the current rebuild has been running; zero if there is none
 /// @param counts number of counters of the last seconds
 /// @param queueMoved whether positions have changed since they were last read
 /// @param closes when it closes by itself, in microseconds since 1970; empty if never

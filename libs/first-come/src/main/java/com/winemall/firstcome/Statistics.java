@@ -43,7 +43,7 @@ public class Statistics {
         this.pools = pools;
     }
 
-    /// Without the last seconds if Redis does not answer.
+    /// Returns the pool's statistics. If Redis does not answer, the last few seconds are missing.
     public PoolStatistics of(UUID poolId) {
         List<SecondCount> counts = new ArrayList<>(pools.counts(poolId));
         try {
@@ -65,7 +65,8 @@ public class Statistics {
         return new PoolStatistics(totals, series);
     }
 
-    /// Counts the stored admissions: a lost Redis may have counted others.
+    /// Counts the admissions again from the rows in PostgreSQL. Before it lost the pool, Redis may
+    /// have counted admissions that were never stored.
     void recountAdmitted(UUID poolId) {
         pools.recountAdmitted(poolId);
         saved.invalidate(poolId);

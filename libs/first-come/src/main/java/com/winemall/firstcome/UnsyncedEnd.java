@@ -5,7 +5,7 @@ import java.util.UUID;
 /// An admission that has ended in PostgreSQL and not yet in Redis.
 ///
 /// @param state SOLD, RELEASED or REFUSED
-/// @param code the name under which the end is counted; empty if it is not
+/// @param code the name under which the statistics count the end; empty if they do not count it
 /// @param epoch of the pool when it ended
 record UnsyncedEnd(
         UUID poolId,

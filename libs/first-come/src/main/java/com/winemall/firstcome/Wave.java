@@ -3,11 +3,11 @@ package com.winemall.firstcome;
 import java.time.Instant;
 import java.util.List;
 
-/// What a person may have of a pool that opens in waves.
+/// The terms for one person in a pool that opens in waves, such as a release with tiers.
 ///
 /// @param perPerson units, at most the pool's own limit
 /// @param opensAt for this person, by the clock of Redis
-/// @param kept units that later waves can have, in the order of their times
+/// @param kept the units that are kept back for later waves, in the order of their openings
 public record Wave(int perPerson, Instant opensAt, List<Kept> kept) {
 
     /// @param until when the next wave opens

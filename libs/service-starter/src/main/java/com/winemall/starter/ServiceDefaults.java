@@ -9,8 +9,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.io.ClassPathResource;
 
 /// Adds `service-defaults.yaml` with the lowest precedence, so that a service's `application.yaml`
-/// contains only what differs. Not for the gateway, which is reactive and shares the class path in
-/// the all-in-one program.
+/// contains only what differs. Reactive applications are skipped: the gateway has this class on its
+/// class path in the all-in-one program, but must not get these defaults.
 final class ServiceDefaults implements EnvironmentPostProcessor {
 
     private static final String FILE = "service-defaults.yaml";

@@ -30,7 +30,7 @@ public final class Sheets {
 
     private static final CsvMapper CSV = new CsvMapper();
 
-    /// What Excel means by CSV on Korean Windows.
+    /// Excel on Korean Windows saves CSV files in this encoding.
     private static final Charset KOREAN = Charset.forName("x-windows-949");
 
     /// Excel keeps 15 digits of a number.
@@ -96,7 +96,8 @@ public final class Sheets {
         }
     }
 
-    /// A number that has lost digits keeps its exponent.
+    /// Returns the text of a cell. A number that is too long for Excel to keep exactly is returned
+    /// with an exponent, so that its wrong digits are not taken for the real ones.
     private static String textOf(@Nullable Cell cell) {
         if (cell == null) {
             return "";
@@ -139,7 +140,8 @@ public final class Sheets {
         }
     }
 
-    /// The one that is in most lines: a title above the table has none, and addresses have commas.
+    /// Returns the separator that occurs in the most lines. The first line alone does not tell,
+    /// because it may be a title; nor does the total count, because addresses contain commas.
     private static char separator(String text) {
         return Stream.of('\t', ';', ',')
                 .max(
@@ -148,7 +150,8 @@ public final class Sheets {
                 .orElseThrow();
     }
 
-    /// Programs write `="0123"` or `'0123` to keep Excel from reading a number.
+    /// Removes white space, and the forms `="0123"` and `'0123`, which programs write to keep Excel
+    /// from reading a text as a number.
     private static String stripped(String cell) {
         return cell.replace('\u00A0', ' ').strip().replaceFirst("^=\"(.*)\"$|^'", "$1");
     }

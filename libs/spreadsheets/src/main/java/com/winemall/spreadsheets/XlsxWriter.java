@@ -23,7 +23,7 @@ public final class XlsxWriter {
     public static final String TYPE =
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-    /// In characters. A time in a narrower column is shown as `###`.
+    /// The width of all columns, in characters. Excel shows a time in a narrower column as `###`.
     private static final int WIDTH = 20;
 
     private static final int ROWS_IN_MEMORY = 1_000;
@@ -45,7 +45,7 @@ public final class XlsxWriter {
         return Download.of(name, MediaType.parseMediaType(TYPE), file);
     }
 
-    /// Ends the sheet before, and begins one.
+    /// Finishes the previous sheet, if there is one, and begins a new one.
     ///
     /// @param header the names of the columns, with commas between them
     public void sheet(String name, String header) throws IOException {
@@ -72,7 +72,8 @@ public final class XlsxWriter {
             switch (values[column]) {
                 case null -> {}
                 case Instant at -> {
-                    // Rounded instead, the last moment of a month would be shown in the next.
+                    // The time is truncated to seconds. If it was rounded, the last moment of a
+                    // month would be shown in the next month.
                     cells.value(
                             row,
                             column,
@@ -93,8 +94,8 @@ public final class XlsxWriter {
         }
     }
 
-    /// Only a file that was finished can be opened, so one that broke off is not taken for
-    /// complete.
+    /// Completes the file. A workbook cannot be opened without this step, so a download that broke
+    /// off is not mistaken for a complete one.
     public void finish() throws IOException {
         workbook.finish();
     }

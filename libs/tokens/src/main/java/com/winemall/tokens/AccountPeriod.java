@@ -3,14 +3,16 @@ package com.winemall.tokens;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The time in which an account counts. A person may have several accounts, but can take part in a
-/// sale event or campaign with one of them only: the one whose period includes its opening time.
+/// The period in which an account can take part in sales and campaigns. A person may have several
+/// accounts, but can take part in a sale or a campaign with only one of them: the one whose period
+/// includes the opening time.
 ///
 /// @param from null for a person's first account
 /// @param until exclusive; null for a person's latest account
 public record AccountPeriod(@Nullable Instant from, @Nullable Instant until) {
 
-    /// Claims of access tokens, left out where there is no limit.
+    /// The names of the claims in an access token. A claim is left out if the period has no limit
+    /// on that side.
     public static final String FROM = "account_from";
 
     public static final String UNTIL = "account_until";

@@ -4,6 +4,6 @@ package com.winemall.tokens;
 public enum AdultsOnly {
     OFF,
     ORDER,
-    /// Also see wines, sale events and coupons.
+    /// A proof of age is needed to order, and also to see wines, sales and coupon campaigns.
     ACCESS
 }

@@ -1,7 +1,7 @@
 package com.winemall.tokens;
 
-/// What a member's orders have made of them. Access tokens have it in the claim `grade`, unless it
-/// is STANDARD.
+/// The customer grade that a member has earned with orders. Access tokens have it in the claim
+/// `grade`, unless it is STANDARD.
 public enum Grade {
     STANDARD,
     VIP;

@@ -38,8 +38,8 @@ public final class TokenDecoder implements JwtDecoder {
 
     private static final int CACHED_TOKENS_MAX = 20_000;
 
-    /// As long as an access token lives, so that the click of a page that has waited for a release
-    /// needs no signature check.
+    /// A verified token is cached for as long as an access token is valid. An entry from a page
+    /// that has waited for a release then needs no signature check.
     private static final Duration TOKEN_CACHE_TIME = Duration.ofMinutes(15);
 
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
@@ -49,7 +49,8 @@ public final class TokenDecoder implements JwtDecoder {
     private static final Duration KEY_FETCH_INTERVAL_MIN = Duration.ofSeconds(2);
     private static final int KEYS_BYTES_MAX = 64 * 1024;
 
-    /// Longer than any outage: without keys no token could be verified.
+    /// The last known keys stay in use for this long while user-service is down. That is longer
+    /// than any outage, because no token could be verified without keys.
     private static final Duration KEY_OUTAGE_MAX = Duration.ofDays(30);
 
     private final JwtDecoder verifier;
@@ -143,8 +144,9 @@ public final class TokenDecoder implements JwtDecoder {
         };
     }
 
-    /// A token with an unknown key makes the keys be fetched again, but at a limited rate. Beyond
-    /// it, a token with an unknown key is invalid.
+    /// A token with an unknown key causes the keys to be fetched again, but only at a limited rate.
+    /// When that limit is reached, the token counts as invalid instead of causing an error, unless
+    /// the keys have never been fetched.
     private static JWKSource<SecurityContext> withoutRateLimitErrors(
             JWKSource<SecurityContext> source) {
         var fetched = new AtomicBoolean();

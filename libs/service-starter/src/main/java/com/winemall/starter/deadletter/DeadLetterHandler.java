@@ -63,7 +63,8 @@ final class DeadLetterHandler {
         }
     }
 
-    /// Another operator may have redriven or discarded it meanwhile.
+    /// Records the failed redrive, unless another operator has redriven or discarded the dead
+    /// letter meanwhile.
     private Outcome keep(UUID id, String by, String error) {
         var letter = table.lock(id).orElseThrow();
         return new Outcome.Done(
@@ -75,7 +76,8 @@ final class DeadLetterHandler {
                         : letter);
     }
 
-    /// The row stays, with the operator and the reason.
+    /// Marks the dead letter as discarded. Its row is kept, together with the operator and the
+    /// reason.
     ///
     /// @param by the operator
     Outcome discard(UUID id, String by, String reason) {

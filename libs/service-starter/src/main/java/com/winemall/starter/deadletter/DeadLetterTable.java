@@ -51,7 +51,7 @@ final class DeadLetterTable {
         this.ids = ids;
     }
 
-    /// Skips those that are stored already.
+    /// Stores the dead letters, and skips those that are stored already.
     void insert(List<DeadRecord> letters) {
         jdbc.sql(
                         """

@@ -29,9 +29,9 @@ public class DeadLetterWriter {
         this.clock = clock;
     }
 
-    /// Adds it as part of the transaction under way.
+    /// Adds the dead letter as part of the caller's transaction.
     ///
-    /// @param message under the topic of the consumer
+    /// @param message the message to redrive; its topic must be the one that the consumer reads
     /// @param consumer a listener's name
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(Outgoing message, String consumer, String error, int attempts) {

@@ -6,8 +6,8 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.condition.Conditi
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/// Number of waiting dead letters of each consumer, for the daily digest. Needs no token, as the
-/// metrics need none.
+/// Reports the number of waiting dead letters of each consumer, for the daily digest. Like the
+/// metrics, this endpoint needs no token.
 @Endpoint(id = "deadletters")
 @ConditionalOnAvailableEndpoint(endpoint = WaitingLettersEndpoint.class)
 class WaitingLettersEndpoint {

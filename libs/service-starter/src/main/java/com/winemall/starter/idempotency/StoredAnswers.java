@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// The table `idempotency_key`.
 public class StoredAnswers {
 
-    /// The API promises a day.
+    /// The API promises to remember a key for one day; the second day is a safety margin.
     static final Duration KEPT_FOR = Duration.ofDays(2);
 
     static final int BATCH_MAX = 5_000;
@@ -75,7 +75,8 @@ public class StoredAnswers {
                 .list();
     }
 
-    /// Stores answers, in the transaction of what they created. Skips keys that have one already.
+    /// Stores the answers in the transaction that creates what they describe. Keys that already
+    /// have an answer are skipped.
     ///
     /// @return the keys that were new
     @Transactional(propagation = Propagation.MANDATORY)

@@ -11,8 +11,9 @@ import org.springframework.web.client.HttpServerErrorException.ServiceUnavailabl
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClientException;
 
-/// The addresses of one service's instances. All share a database, so any of them can answer. As a
-/// setting: addresses separated by commas. On Kubernetes it is the one address of the Service.
+/// The addresses of one service's instances. All share a database, so any of them can answer. In a
+/// setting, the addresses are separated by commas. On Kubernetes the only address is that of the
+/// Service.
 ///
 /// @param addresses at least one, tried in this order
 public record Instances(List<URI> addresses) {

@@ -8,7 +8,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/// Converts times between rows and instants, which the driver does not know.
+/// Converts between SQL times and [Instant], which the JDBC driver does not support.
 public final class Rows {
 
     private Rows() {}

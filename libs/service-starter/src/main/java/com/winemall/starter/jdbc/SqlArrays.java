@@ -13,8 +13,8 @@ public final class SqlArrays {
 
     private SqlArrays() {}
 
-    /// For ids, instants, enums and JSON, too: cast the array in the statement, as in
-    /// `:ids::uuid[]`.
+    /// Returns the values as texts. This also works for ids, instants, enums and JSON if the
+    /// statement casts the array, as in `:ids::uuid[]`.
     public static <T> @Nullable String[] texts(
             Collection<T> rows, Function<? super T, ? extends @Nullable Object> column) {
         var values = new @Nullable String[rows.size()];

@@ -45,7 +45,7 @@ public final class SqlTable<T> {
         return new Column<>(name, type, value);
     }
 
-    /// Separated by commas, for a `select` or `returning`.
+    /// Returns the names of the columns, separated by commas, for a `select` or `returning`.
     public String names() {
         return names;
     }

@@ -4,7 +4,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
 import java.util.List;
 
-/// A listener for messages that are not urgent and get no answer. It handles those of a poll
+/// A listener for messages that are not urgent and get no answer. It handles all messages of a poll
 /// together.
 public abstract class BatchListener<M extends Message> implements PollListener<M> {
 
@@ -18,7 +18,7 @@ public abstract class BatchListener<M extends Message> implements PollListener<M
 
     protected abstract void handle(List<M> messages);
 
-    /// Those of the messages that have this type.
+    /// Returns the messages that have this type.
     protected static <T> List<T> only(Class<T> type, List<? super T> messages) {
         return messages.stream().filter(type::isInstance).map(type::cast).toList();
     }

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
 
-/// Removes stopped consumers with an instance id from their groups. Kafka keeps their partitions
-/// until the session expires, which is right after a crash only.
+/// Removes stopped consumers that have an instance id from their groups. Otherwise Kafka would keep
+/// their partitions assigned until the session expires. That is wanted after a crash, but not after
+/// an orderly stop.
 final class ConsumerGroupLeaver {
 
     private static final Logger log = LoggerFactory.getLogger(ConsumerGroupLeaver.class);
@@ -61,7 +62,7 @@ final class ConsumerGroupLeaver {
         try {
             removal.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            // It had not joined the group yet.
+            // An unknown member is no error: the consumer had not joined its group yet.
             if (!(e.getCause() instanceof UnknownMemberIdException)) {
                 throw e;
             }

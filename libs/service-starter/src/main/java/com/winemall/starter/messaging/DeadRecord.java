@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///   which are used again after a broker has lost its data
 /// @param headers of the original record
 /// @param error why the record could not be handled
-/// @param attempts how often it was handled alone
+/// @param attempts how often the record was tried on its own, apart from its poll
 /// @param at when it became a dead letter
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record DeadRecord(
@@ -84,7 +84,8 @@ public record DeadRecord(
         return letter;
     }
 
-    /// Without the value, which remains in the original topic.
+    /// Returns a copy of the dead letter with an empty value. The value can still be read in the
+    /// original topic.
     static ProducerRecord<String, byte[]> withoutValue(ProducerRecord<String, byte[]> letter) {
         return new ProducerRecord<>(
                 letter.topic(), null, letter.key(), new byte[0], letter.headers());

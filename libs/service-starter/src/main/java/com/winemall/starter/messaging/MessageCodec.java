@@ -31,8 +31,8 @@ public final class MessageCodec {
     private static final byte[] SPEC_VERSION = "1.0".getBytes(UTF_8);
     private static final byte[] JSON = "application/json".getBytes(UTF_8);
 
-    /// As strict as for request bodies: missing fields and values of another type are errors.
-    /// Unknown fields are ignored.
+    /// This mapper is as strict as the one for request bodies: missing fields and values of another
+    /// type are errors. Unknown fields are ignored.
     private final JsonMapper json =
             JsonMapper.builder()
                     .annotationIntrospector(new RequiredFields())

@@ -77,7 +77,7 @@ public final class MessagePublisher {
 
     private List<Optional<Throwable>> confirmed(List<CompletableFuture<?>> confirmations) {
         try {
-            // Otherwise the producer waits for `linger.ms`.
+            // Without a flush, the producer would wait for `linger.ms`.
             kafka.flush();
         } catch (KafkaException | org.springframework.kafka.KafkaException e) {
             return confirmations.stream().map(_ -> Optional.<Throwable>of(e)).toList();
@@ -87,7 +87,8 @@ public final class MessagePublisher {
                 .toList();
     }
 
-    /// @param unreachable topics without a reachable broker, so that each costs only one timeout
+    /// @param unreachable collects the topics whose broker cannot be reached. Further records for
+    ///   them fail at once, so that each topic costs only one timeout.
     private CompletableFuture<?> send(
             ProducerRecord<String, byte[]> record, Map<String, Throwable> unreachable) {
         try {

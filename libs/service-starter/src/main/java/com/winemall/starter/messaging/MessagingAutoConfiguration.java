@@ -43,8 +43,8 @@ public class MessagingAutoConfiguration {
         return consumers::health;
     }
 
-    /// All topics of the mall, because the first service to start may write to any of them, and the
-    /// dead-letter topics of this service.
+    /// Creates the dead-letter topics of this service, and all topics of the mall, because the
+    /// first service to start may write to any of them.
     @Bean
     @ConditionalOnBooleanProperty(name = "winemall.messaging.create-topics", matchIfMissing = true)
     NewTopics topics(ObjectProvider<PollListener<?>> listeners, MessagingProperties properties) {

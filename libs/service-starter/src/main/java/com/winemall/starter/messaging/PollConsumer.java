@@ -123,8 +123,8 @@ final class PollConsumer<M extends Message> implements RecordListener {
                     .log("poll failed; handling its records one by one");
             decoded.forEach(alone -> handleAlone(alone, undeliverable));
         }
-        // Last: if an outage ends this method earlier, the whole poll is delivered again, and each
-        // time would write another dead letter.
+        // Dead letters are sent last. If an outage ends this method earlier, the whole poll is
+        // delivered again, and each delivery would otherwise write the same dead letters again.
         undeliverable.forEach(this::sendToDeadLetters);
     }
 
@@ -210,7 +210,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
     private record Decoded<M extends Message>(
             ConsumerRecord<String, byte[]> raw, Received<M> received) {}
 
-    /// @param attempts how often it was handled alone
+    /// @param attempts how often the record was tried on its own, apart from its poll
     private record Undeliverable(
             ConsumerRecord<String, byte[]> raw, Throwable failure, int attempts) {}
 }

@@ -141,7 +141,8 @@ public final class PollConsumers implements SmartLifecycle {
         var group = service + "." + listener.name();
         var settings = new ContainerProperties(listener.topics().toArray(String[]::new));
         settings.setGroupId(group);
-        // Not after each poll: a crash only means that a few polls are delivered again.
+        // Offsets are committed at an interval instead of after each poll. After a crash, a few
+        // polls are then delivered again, which is harmless.
         settings.setAckMode(AckMode.TIME);
         settings.setAckTime(OFFSET_COMMIT_INTERVAL.toMillis());
         settings.setSyncCommits(false);

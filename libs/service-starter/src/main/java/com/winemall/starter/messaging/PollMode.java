@@ -21,8 +21,8 @@ public enum PollMode {
     }
 
     /// How long Kafka holds a fetch while there are no records. A new record ends the wait at once,
-    /// but a poll that is repeated after a failure has to sit it out. Short waits keep an idle shop
-    /// busy.
+    /// but the retry of a failed poll has to wait until the pending fetch returns. A shorter wait
+    /// would cost processor time while the shop is idle.
     Duration fetchWait() {
         return fetchWait;
     }

@@ -4,7 +4,8 @@ package com.winemall.starter.notifications;
 /// channels, so it must return quickly.
 public interface NotificationListener {
 
-    /// In lower case, with underscores: PostgreSQL folds other names.
+    /// Returns the channel's name. It must be in lower case, with underscores, because PostgreSQL
+    /// converts the name in `listen` to lower case.
     String channel();
 
     void received(String notice);

@@ -26,14 +26,14 @@ public class PostgresNotifications extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(PostgresNotifications.class);
 
-    /// PostgreSQL's limit is 8,000.
+    /// PostgreSQL limits the payload of a notification to 8,000 bytes.
     private static final int PAYLOAD_BYTES_MAX = 7_900;
 
     private static final String SEPARATOR = "\n";
     private static final Duration LISTENING = Duration.ofMillis(500);
 
-    /// After this time without a notification the connection is checked: a broken one stays silent,
-    /// too.
+    /// The connection is checked after this time without a notification, because a broken
+    /// connection looks the same as a quiet one.
     private static final Duration QUIET_MAX = Duration.ofSeconds(10);
 
     private static final Duration BEFORE_RECONNECT = Duration.ofSeconds(1);
@@ -50,7 +50,7 @@ public class PostgresNotifications extends Worker {
         this.listeners = listeners;
     }
 
-    /// Sends with the commit of the transaction under way.
+    /// Sends the notifications when the current transaction commits.
     ///
     /// @param notifications without line breaks
     public void send(String channel, Collection<String> notifications) {
@@ -122,7 +122,7 @@ public class PostgresNotifications extends Worker {
                 if (received.length > 0) {
                     quietSince = System.nanoTime();
                 } else if (System.nanoTime() - quietSince > QUIET_MAX.toNanos()) {
-                    // Has no effect, but needs an answer from the server.
+                    // Repeating `listen` changes nothing, but it fails if the connection is broken.
                     statement.execute(listen);
                     quietSince = System.nanoTime();
                 }
@@ -131,7 +131,8 @@ public class PostgresNotifications extends Worker {
         }
     }
 
-    /// Does not wait for a database that does not answer.
+    /// Waits only for a limited time, so that a database that does not answer cannot block the
+    /// shutdown.
     @Override
     public void stop() {
         stopWithin(LISTENING.multipliedBy(4));

@@ -6,8 +6,9 @@ import java.util.List;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Messages stored with the change that causes them (transactional outbox). For every message that
-/// a Kafka listener would not make again when its poll is redelivered.
+/// Stores messages together with the change that causes them (transactional outbox). Use it for
+/// every message except the answers of a Kafka listener, which the listener produces again when its
+/// poll is redelivered.
 public class Outbox {
 
     private final OutboxTable table;

@@ -23,7 +23,8 @@ final class OutboxSender extends Worker {
     private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
     private static final long POLL_MILLIS = 200;
 
-    /// Far shorter than the lease, after which the rows would be sent again.
+    /// Sent rows are deleted after this delay. It must be far shorter than the lease, because a row
+    /// whose lease has expired is sent again.
     private static final Duration DELETION_DELAY = Duration.ofMillis(200);
 
     private final OutboxTable table;
@@ -128,7 +129,8 @@ final class OutboxSender extends Worker {
         lastDeletion = System.nanoTime();
     }
 
-    /// One row that cannot be sent neither delays the others nor has them sent again.
+    /// A row that cannot be sent does not delay the other rows, and does not cause them to be sent
+    /// again.
     private void send(List<OutboxRow> rows, Consumer<List<OutboxRow>> whenSent) {
         var failures = publisher.sendEach(rows.stream().map(OutboxRow::message).toList());
         List<OutboxRow> sent = new ArrayList<>(rows.size());

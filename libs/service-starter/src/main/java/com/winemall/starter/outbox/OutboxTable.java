@@ -48,7 +48,7 @@ final class OutboxTable {
         return insert(messages, time).stream().map(OutboxRow::id).toList();
     }
 
-    /// Leaves held rows to the next sweep.
+    /// Ends the lease of held rows, so that the next sweep sends them.
     void release(List<Long> ids) {
         jdbc.sql("update outbox set leased_until = now() where id = any(:ids) and attempts = 0")
                 .param("ids", longs(ids, id -> id))

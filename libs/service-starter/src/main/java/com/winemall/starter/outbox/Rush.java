@@ -2,12 +2,13 @@ package com.winemall.starter.outbox;
 
 import java.time.Duration;
 
-/// Whether this instance is busy with a crowd. Mails and the history of entries would take the
-/// processors from customers who have no answer yet or cannot pay yet, so they wait until it is
-/// over ([Outbox#addAfterRush]). The sagas of the winners never wait.
+/// Tracks whether this instance is busy with a crowd. During a rush, messages for mails and for the
+/// history of entries are held back ([Outbox#addAfterRush]), because handling them would take
+/// processor time from customers who still wait for an answer or to pay. The sagas of the winners
+/// are never held back.
 public final class Rush {
 
-    /// So many entries or admissions at once are a crowd.
+    /// At least this many entries or admissions at once count as a crowd.
     private static final int CROWD = 16;
 
     /// The longest that anything waits for the end of a rush.

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/// Not for passwords, which need a slow hash.
+/// Computes SHA-256 hashes. Do not use it for passwords, which need a slow hash.
 public final class Sha256 {
 
     private Sha256() {}

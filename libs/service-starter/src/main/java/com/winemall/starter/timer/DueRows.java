@@ -7,7 +7,7 @@ import java.time.Duration;
 /// is rolled back, logged, and tried again at the next interval.
 public interface DueRows {
 
-    /// In logs and metrics.
+    /// The name of this timer in logs and metrics.
     String timerName();
 
     /// Locks and handles rows that are due, in the transaction under way. With `for update skip
@@ -20,7 +20,7 @@ public interface DueRows {
         return 500;
     }
 
-    /// From the end of one run to the start of the next.
+    /// The time from the end of one run to the start of the next.
     default Duration interval() {
         return Duration.ofMillis(250);
     }

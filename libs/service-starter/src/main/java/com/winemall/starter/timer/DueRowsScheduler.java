@@ -38,8 +38,8 @@ final class DueRowsScheduler implements SchedulingConfigurer {
         timers.forEach(rows -> registrar.addFixedDelayTask(task(rows), rows.interval()));
     }
 
-    /// The metric grows while runs fail, while one hangs, and while more becomes due than is
-    /// handled.
+    /// Creates the task of a timer, and its metric `winemall.timer.delay`. The metric grows while
+    /// runs fail, while a run hangs, and while rows become due faster than they are handled.
     Runnable task(DueRows rows) {
         var finishedAt = new AtomicLong(clock.millis());
         TimeGauge.builder(

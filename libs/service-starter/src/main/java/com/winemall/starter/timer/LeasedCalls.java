@@ -58,13 +58,13 @@ public abstract class LeasedCalls<T> implements DueRows, SmartLifecycle {
     /// Names a row in logs.
     protected abstract Object idOf(T row);
 
-    /// When a row that is leased now is due again.
+    /// Returns the time at which a lease that begins now ends, and its row is due again.
     public final Instant leaseEnd() {
         return clock.instant().plus(lease);
     }
 
-    /// Calls for rows that the transaction under way has leased until [#leaseEnd], without waiting
-    /// for the next interval.
+    /// Makes the calls for these rows right after the commit, without waiting for the next
+    /// interval. The current transaction must have leased the rows until [#leaseEnd].
     public final void callAfterCommit(Collection<T> rows) {
         var end = leaseEnd();
         AfterCommit.run(() -> {
@@ -79,7 +79,8 @@ public abstract class LeasedCalls<T> implements DueRows, SmartLifecycle {
     private void callOnce(T row, Instant leaseEnd) {
         permits.acquireUninterruptibly();
         try {
-            // Another instance may have it by now.
+            // If the lease ended while this call waited for a permit, another instance may have
+            // leased the row, so the call is skipped.
             if (clock.instant().isBefore(leaseEnd)) {
                 call(row);
             }
@@ -146,8 +147,8 @@ public abstract class LeasedCalls<T> implements DueRows, SmartLifecycle {
         return threads != null;
     }
 
-    /// Stops after the web server and the consumers, and before the commits and the outbox that
-    /// results are stored with.
+    /// Stops after the web server and the consumers. It stops before the group commits and the
+    /// outbox, which calls in progress need to store their results.
     @Override
     public final int getPhase() {
         return 2;

@@ -6,8 +6,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 
-/// Applies the [AgeCheck] to the paths of all services that need it. Entries to sale events are not
-/// listed: they also arrive in batches, so order-service checks them where both ways meet.
+/// Applies the [AgeCheck] to the paths of all services that need it. Entries to sales are not
+/// listed here, because they also arrive in batches. order-service checks them in the code that
+/// single and batched entries share.
 final class AdultCheckInterceptor implements HandlerInterceptor {
 
     private static final String ORDERING = "/api/orders";

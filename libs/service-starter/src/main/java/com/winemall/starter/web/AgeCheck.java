@@ -15,19 +15,20 @@ public record AgeCheck(@DefaultValue("OFF") AdultsOnly adultCheck) {
         return isAdult || adultCheck == AdultsOnly.OFF;
     }
 
-    /// For a customer who orders or enters a sale event.
+    /// Checks a customer who places an order or enters a sale.
     public void requireForOrdering(Caller caller) {
         requireForOrdering(caller.adult(), ADVICE);
     }
 
-    /// For an order that does not come in a request of its customer.
+    /// Checks the customer of an order that is not placed by that customer's own request.
     public void requireForOrdering(boolean isAdult, String detail) {
         if (!allowsOrdering(isAdult)) {
             throw new ProblemException(CommonProblem.ADULT_CHECK_REQUIRED, detail);
         }
     }
 
-    /// For wines, sale events and coupon campaigns. Staff may see what they sell.
+    /// Checks a caller who wants to see wines, sales or coupon campaigns. Staff need no proof of
+    /// age for that.
     public void requireForCatalogue(Caller caller) {
         if (adultCheck == AdultsOnly.ACCESS && !caller.adult() && !caller.isStaff()) {
             throw new ProblemException(CommonProblem.ADULT_CHECK_REQUIRED, ADVICE);

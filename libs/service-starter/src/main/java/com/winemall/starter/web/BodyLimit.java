@@ -47,7 +47,8 @@ final class BodyLimit extends OncePerRequestFilter {
         return type != null && type.split(";", 2)[0].contains("*");
     }
 
-    /// Refuses the body while it is read.
+    /// Wraps a request without a `Content-Length`, so that reading its body fails once the limit is
+    /// exceeded.
     private static HttpServletRequest limited(HttpServletRequest request) {
         return new ContentCachingRequestWrapper(request, BYTES_MAX) {
             @Override

@@ -18,10 +18,10 @@ import org.springframework.security.oauth2.jwt.Jwt;
 ///
 /// @param name recorded with what an operator does
 /// @param adult whether an agency has checked the age
-/// @param period which sale events and campaigns this account counts in
+/// @param period the account can take part in the sales and campaigns that open in this period
 /// @param confirmedAt when the e-mail address was first confirmed; null if the token does not say
-/// @param mailbox the same for addresses that probably reach one mailbox, and tells nothing else;
-///   null if the token does not say
+/// @param mailbox an opaque value that is the same for e-mail addresses that probably reach the
+///   same mailbox; null if the token does not have it
 public record Caller(
         CustomerId id,
         String name,
@@ -77,7 +77,8 @@ public record Caller(
                 token.getClaimAsString("mailbox"));
     }
 
-    /// Like a role, it may be newer than this service.
+    /// A newer user-service may issue a grade that this service does not know. It counts as
+    /// STANDARD.
     private static Grade gradeOf(Jwt token) {
         var name = token.getClaimAsString(Grade.CLAIM);
         return Stream.of(Grade.values())

@@ -24,7 +24,8 @@ public final class CsvWriter {
 
     private static final String LINE_END = "\r\n";
 
-    /// With the apostrophes that such a text may already have.
+    /// Matches the start of a text that looks like a formula, even after leading apostrophes. Such
+    /// a text gets one more apostrophe, so that [#textOf] can always remove exactly one.
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r\\n＝＋－＠]");
 
     private final Writer out;
@@ -52,7 +53,8 @@ public final class CsvWriter {
         out.flush();
     }
 
-    /// The text of a cell that was written here, and perhaps changed in a spreadsheet.
+    /// Returns the original text of a cell that this class wrote, by removing the apostrophe that
+    /// guards a formula. The file may have been edited in a spreadsheet since.
     public static String textOf(String cell) {
         boolean isGuarded = cell.startsWith("'") && isLikeFormula(cell);
         return isGuarded ? cell.substring(1) : cell;

@@ -10,7 +10,8 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 /// @param read from sending the request to the end of the answer
 public record HttpTimeouts(Duration connect, Duration read) {
 
-    /// Over HTTP/1.1: the JDK's client would otherwise offer an upgrade to HTTP/2 in each request.
+    /// Returns a request factory with these timeouts. It uses HTTP/1.1, because the JDK's client
+    /// would otherwise offer an upgrade to HTTP/2 in each request.
     public ClientHttpRequestFactory requests() {
         var requests =
                 new JdkClientHttpRequestFactory(

@@ -3,7 +3,8 @@ package com.winemall.starter.web;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 
-/// For calls whose answer would look right although a misspelt parameter was ignored.
+/// Refuses unknown query parameters. It is meant for calls whose answer would look right even if a
+/// misspelt parameter was ignored.
 public final class KnownParameters {
 
     private KnownParameters() {}

@@ -7,7 +7,8 @@ import java.util.function.LongSupplier;
 /// One page of a list.
 public record PageOf<T>(List<T> content, Page page) {
 
-    /// Counts the list only if the page does not show where it ends.
+    /// Calls `totalElements` only if the total cannot be derived from this page, as it can from a
+    /// last page that is not full.
     public static <T> PageOf<T> of(List<T> content, Paging paging, LongSupplier totalElements) {
         boolean hasEnd = paging.after() == null && content.size() < paging.size();
         return of(

@@ -5,8 +5,8 @@ import jakarta.validation.constraints.Min;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The requested page of a list: `?page=0&size=20`, or `?after=…&size=20`. New rows move the others
-/// to later pages; with `after` the next page repeats and skips none.
+/// The requested page of a list: `?page=0&size=20`, or `?after=…&size=20`. With `page`, new rows
+/// move the others to later pages. With `after`, the next page neither repeats nor skips a row.
 ///
 /// @param page from 0; counts from `after` if that is given
 /// @param size at most 100
@@ -29,7 +29,7 @@ public record Paging(
         return (long) page * size;
     }
 
-    /// For lists that are read by `page` only.
+    /// Refuses the parameter `after`, for lists that support only `page`.
     public void refuseAfter() {
         if (after != null) {
             throw ProblemException.invalid("after", "is not known to this list: use page");

@@ -24,12 +24,12 @@ import tools.jackson.databind.module.SimpleDeserializers;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.ReferenceType;
 
-/// The body of a `PATCH` request (RFC 7396). A field that the record does not have is refused, and
-/// so is `null`, unless the component is an [Optional]: that one is null if the field is absent,
-/// and empty if the field is `null`.
+/// The body of a `PATCH` request (RFC 7396). A field that the record does not have is refused. The
+/// value `null` is refused, too, unless the record's component is an [Optional]. Such a component
+/// is null if the field is absent, and empty if the field is `null`.
 public interface Patch {
 
-    /// Makes a converter read patches this way.
+    /// Makes the converter apply these rules to all records that implement this interface.
     static void register(JacksonJsonHttpMessageConverter converter) {
         JsonMapper mapper =
                 converter
@@ -50,7 +50,8 @@ public interface Patch {
                                 .forEach(type -> mappers.put(type, mapper)));
     }
 
-    /// Jackson's own setting (`Nulls.FAIL`) refuses absent components of records, too.
+    /// Refuses fields that are `null`. Jackson's own setting (`Nulls.FAIL`) cannot be used, because
+    /// it also refuses absent components of records.
     final class RefusedNulls extends DelegatingDeserializer {
 
         private RefusedNulls(ValueDeserializer<?> record) {
@@ -102,7 +103,8 @@ public interface Patch {
         }
     }
 
-    /// Jackson itself makes no difference between an absent field and `null`.
+    /// Reads an absent [Optional] as null. By default, Jackson does not distinguish an absent field
+    /// from one that is `null`.
     final class AbsentAsNull extends Jdk8OptionalDeserializer {
 
         private AbsentAsNull(

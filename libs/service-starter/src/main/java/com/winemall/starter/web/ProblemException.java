@@ -22,7 +22,8 @@ public class ProblemException extends RuntimeException {
 
     /// @param members further members of the problem document
     public ProblemException(Problem problem, String detail, Map<String, Object> members) {
-        // An answer, not a fault: a crowd gets thousands, and their stack traces are never read.
+        // The exception has no stack trace, because it is an expected answer. A crowd causes
+        // thousands of them, and their stack traces would never be read.
         super(detail, null, false, false);
         this.problem = problem;
         this.detail = detail;

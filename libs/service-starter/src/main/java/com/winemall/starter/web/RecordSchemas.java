@@ -60,7 +60,8 @@ final class RecordSchemas implements ModelConverter {
             schema.setAdditionalProperties(field.getAdditionalProperties());
             return;
         }
-        // swagger-core lets a @Size undo the minimum length of a @NotBlank, and knows no blanks.
+        // In swagger-core, a @Size overwrites the minimum length of a @NotBlank, and the schema
+        // allows a text of only white space. Both are corrected here.
         if (component.getAccessor().isAnnotationPresent(NotBlank.class)) {
             field.setMinLength(Math.max(1, Objects.requireNonNullElse(field.getMinLength(), 1)));
             field.setPattern(Objects.requireNonNullElse(field.getPattern(), "^\\s*\\S"));
@@ -78,7 +79,8 @@ final class RecordSchemas implements ModelConverter {
         }
     }
 
-    /// A type beside a reference would have to hold as well, instead of being an alternative.
+    /// A reference is wrapped in `oneOf`. In JSON Schema, a type next to a `$ref` is a further
+    /// condition, not an alternative.
     private static void allowNull(Schema<?> field) {
         if (field.get$ref() != null) {
             field.addOneOfItem(new JsonSchema().$ref(field.get$ref()))

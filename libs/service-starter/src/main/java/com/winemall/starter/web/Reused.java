@@ -3,8 +3,9 @@ package com.winemall.starter.web;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A count of many rows that every open console asks for. It is reused for twenty times as long as
-/// it took, so it never keeps more than a twentieth of a processor busy.
+/// Caches an expensive value, such as a count of many rows that every open console asks for. The
+/// value is reused for twenty times as long as it took to compute, so computing it never takes more
+/// than a twentieth of a processor.
 public final class Reused<T> {
 
     private static final int TIMES = 20;

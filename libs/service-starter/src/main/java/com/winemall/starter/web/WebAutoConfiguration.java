@@ -29,8 +29,9 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 })
 public class WebAutoConfiguration {
 
-    /// Also removes the converter for YAML: springdoc brings a YAML library, and Spring would then
-    /// accept request bodies in YAML.
+    /// Registers the [Caller] parameter, the [Patch] rules and the age check. It also removes the
+    /// converter for YAML: springdoc brings a YAML library, and Spring would then accept request
+    /// bodies in YAML.
     @Bean
     WebMvcConfigurer callersAndJsonOnly(AgeCheck age) {
         return new WebMvcConfigurer() {

@@ -48,7 +48,8 @@ public final class WebhookSignatures {
                 clock);
     }
 
-    /// For a key that the sender issued, of whatever length.
+    /// Use this constructor for a key that the sender has issued. It does not require a minimum
+    /// length.
     ///
     /// @param property name of its setting
     public WebhookSignatures(String property, String secret, Duration tolerance, Clock clock) {

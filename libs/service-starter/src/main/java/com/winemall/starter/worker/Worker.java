@@ -37,7 +37,7 @@ public abstract class Worker implements SmartLifecycle {
         }
     }
 
-    /// Stops and interrupts the thread after the timeout.
+    /// Stops the worker, and interrupts its thread if it has not finished within the timeout.
     ///
     /// @return whether the work was finished in time
     protected final boolean stopWithin(Duration timeout) {
