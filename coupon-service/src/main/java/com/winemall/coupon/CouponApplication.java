@@ -29,7 +29,8 @@ public class CouponApplication {
                                         "/api/coupon-campaigns/*",
                                         "/api/coupon-campaigns/*/statistics"))
                         .permitAll()
-                        // For the gateway, which sends each claim with its customer's token.
+                        // The gateway calls this path. Each claim in the batch carries its own
+                        // customer's token.
                         .requestMatchers("/batches/claims")
                         .permitAll()
                         .requestMatchers("/api/customers/**")

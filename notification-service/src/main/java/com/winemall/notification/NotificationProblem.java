@@ -2,8 +2,8 @@ package com.winemall.notification;
 
 import com.winemall.starter.web.Problem;
 
-/// The problems of this service's API besides the common ones. Amazon SNS repeats a delivery only
-/// after an answer of 500 or more, so that none of these is repeated.
+/// The problems of this service's API besides the common ones. Amazon SNS retries a delivery only
+/// after a status of 500 or more, so it retries none of these.
 public interface NotificationProblem {
 
     Problem WRONG_STATUS = new Problem("WRONG_STATUS", 409, "This mail cannot be sent again now");

@@ -21,7 +21,7 @@ public interface UserProblem {
             new Problem("IDENTIFICATION_INCOMPLETE", 422, "The certificate does not say enough");
     Problem LOGIN_LOCKED = new Problem("LOGIN_LOCKED", 429, "Too many wrong passwords in a row");
 
-    /// Only after the right password.
+    /// This is reported only if the password was right.
     Problem CODE_REQUIRED =
             new Problem("CODE_REQUIRED", 401, "This account needs a code of its second factor");
 

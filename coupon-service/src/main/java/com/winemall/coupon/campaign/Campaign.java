@@ -26,10 +26,10 @@ public record Campaign(
         @Nullable Instant closedAt,
         @Nullable String lotteryHash) {
 
-    /// For one issue.
+    /// The most coupons that can be issued at once.
     public static final int QUANTITY_MAX = 1_000_000;
 
-    /// For all issues of a campaign together.
+    /// The most coupons that a campaign can have in total.
     public static final int TOTAL_MAX = 10_000_000;
 
     Campaign withLotteryHash(String hash) {

@@ -98,15 +98,17 @@ class CampaignController {
         return campaign;
     }
 
-    /// For a campaign that was leaked or has a mistyped discount. An order that uses a coupon at
-    /// this moment keeps its discount; if it ends unpaid, the revoked coupon stays invalid.
+    /// Ends a campaign early, for example because it was leaked or has a mistyped discount. An
+    /// order that uses a coupon at this moment keeps its discount; if it ends unpaid, a revoked
+    /// coupon stays invalid.
     @Operation(summary = "End a coupon campaign")
     @PostMapping("/{campaignId}/close")
     Campaign close(
             @PathVariable UUID campaignId, @Valid @RequestBody CloseCampaign body, Caller caller) {
         boolean revoke = Boolean.TRUE.equals(body.revoke());
         campaigns.close(new CampaignId(campaignId), caller.id(), body.reason(), revoke);
-        // Outside of the transaction, this waits until Redis refuses claims.
+        // The pool is closed a second time, because outside of a transaction this call waits until
+        // Redis refuses claims.
         pools.close(campaignId);
         var campaign = one(campaignId);
         log.atInfo()
@@ -117,7 +119,7 @@ class CampaignController {
         return campaign;
     }
 
-    /// 202, because the queue is served afterwards.
+    /// Answers 202, because the queue is served from the new coupons afterwards.
     @Operation(summary = "Add coupons to a campaign")
     @PostMapping("/{campaignId}/issues")
     @TakesIdempotencyKey

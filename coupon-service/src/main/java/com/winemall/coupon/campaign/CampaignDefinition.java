@@ -77,7 +77,7 @@ public final class CampaignDefinition extends EntityWithAssignedId<UUID> {
         return true;
     }
 
-    /// A repetition keeps the first time, operator and reason.
+    /// Closing the campaign again keeps the time, operator and reason of the first call.
     void close(CustomerId by, String reason, Instant now) {
         if (closedAt == null) {
             closedAt = now;
@@ -94,7 +94,8 @@ public final class CampaignDefinition extends EntityWithAssignedId<UUID> {
         if (now.isBefore(validUntil)) {
             validUntil = now;
         }
-        // A campaign that has not begun has given out no coupons, and must end after its beginning.
+        // The end must stay after the start. This is safe for a campaign that has not begun,
+        // because it has given out no coupons.
         if (validFrom != null && !validUntil.isAfter(validFrom)) {
             validUntil = validFrom.plus(1, ChronoUnit.MICROS);
         }

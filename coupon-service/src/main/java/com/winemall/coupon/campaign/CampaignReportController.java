@@ -64,7 +64,8 @@ class CampaignReportController {
                 .orElseThrow(() -> CouponApiProblem.unknownCampaign(campaignId));
     }
 
-    /// Available once the last admission is written: an unfinished log proves nothing.
+    /// The log is available only after the last admission is written, because an unfinished log
+    /// proves nothing.
     @Operation(summary = "Download the admission log of a campaign")
     @GetMapping("/{campaignId}/admissions")
     @ApiResponse(

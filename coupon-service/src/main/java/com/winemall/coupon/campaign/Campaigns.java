@@ -21,7 +21,7 @@ import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Campaigns in PostgreSQL. The pool with the same id counts a campaign's coupons and has its
-/// queue. What a claim asks about a campaign is read with SQL, which costs less than an entity.
+/// queue. The queries that claims need use plain SQL, which costs less than loading an entity.
 @Repository
 public class Campaigns {
 
@@ -81,8 +81,8 @@ public class Campaigns {
         return true;
     }
 
-    /// Ends the campaign for good. A repetition keeps the first reason, and may revoke the coupons
-    /// later.
+    /// Ends the campaign for good. A second call keeps the first reason, but can still revoke the
+    /// coupons.
     @Transactional
     public void close(CampaignId id, CustomerId by, String reason, boolean revoke) {
         var definition = definitions.findLockedById(id.value()).orElse(null);

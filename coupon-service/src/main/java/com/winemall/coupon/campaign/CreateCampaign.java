@@ -53,7 +53,8 @@ record CreateCampaign(
         return problems;
     }
 
-    /// Times are truncated to the precision of the database, so that later reads give the same.
+    /// Times are truncated to the precision of the database, so that later reads return the same
+    /// values.
     Campaign campaign(CampaignId id, Instant now) {
         return new Campaign(
                 id,

@@ -78,7 +78,8 @@ class CampaignClaims implements EntryApi<Claim> {
         return Optional.of(check(caller, new CampaignId(entry.poolId()), key, entry.arrivedAt()));
     }
 
-    /// Reads the campaign only for the few customers who have several accounts.
+    /// Checks that the caller may claim a coupon. The campaign is read only for the few customers
+    /// who have several accounts.
     ///
     /// @throws ProblemException if the customer may not claim a coupon of this campaign
     Claim check(

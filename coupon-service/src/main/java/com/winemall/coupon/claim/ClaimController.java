@@ -22,7 +22,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Claims one at a time. Those of a crowd come together, to [ClaimBatchController].
+/// Handles single claims. During a rush, the gateway sends claims in batches to
+/// [ClaimBatchController] instead.
 @RestController
 @RequestMapping("/api/coupon-campaigns/{campaignId}/claims")
 class ClaimController {
@@ -83,7 +84,8 @@ class ClaimController {
         }
     }
 
-    /// Not part of the claim's response, which is always the same: each signature is different.
+    /// The receipt has its own endpoint, because each signature is different and a repeated claim
+    /// must get the same response.
     @Operation(summary = "Get the signed receipt of the customer's claim")
     @GetMapping("/me/receipt")
     Receipt receipt(@PathVariable UUID campaignId, Caller caller) {

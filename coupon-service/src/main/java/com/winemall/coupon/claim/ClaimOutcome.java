@@ -18,7 +18,7 @@ public sealed interface ClaimOutcome {
     /// @param keepsPlace see [com.winemall.firstcome.Attempt.Again]
     record Again(Duration after, boolean keepsPlace) implements ClaimOutcome {}
 
-    /// Try again in a moment.
+    /// The pool is not ready; the customer should try again in a moment.
     record Unavailable() implements ClaimOutcome {}
 
     record UnknownCampaign() implements ClaimOutcome {}

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 public class ClaimService {
 
     /// A customer who has just given a coupon back may still be admitted in Redis without having a
-    /// coupon in PostgreSQL. The claim is repeated after this time, until Redis has followed.
+    /// coupon in PostgreSQL. The claim is repeated after this time, until Redis has caught up.
     private static final Duration RELEASE_DELAY = Duration.ofMillis(20);
 
     private final AdmissionService admissions;

@@ -40,7 +40,7 @@ class CouponIssuer implements PoolOwner {
 
     private static final Logger log = LoggerFactory.getLogger(CouponIssuer.class);
 
-    /// Positions beyond it have the same version.
+    /// All queue positions from this one on share the same version.
     private static final long POSITION_MAX = 1L << 24;
 
     private final Coupons coupons;
@@ -145,8 +145,8 @@ class CouponIssuer implements PoolOwner {
         return coupons.titles(people.stream().map(poolId).collect(toSet()));
     }
 
-    /// The events become mails and updates of other pages, which can wait while a crowd is
-    /// answered. Their versions tell consumers which one is the latest.
+    /// Publishes the events after the rush, because they only lead to mails and to updates of other
+    /// pages. Consumers find the latest event by its version.
     private void publish(Stream<? extends CouponEvent> events) {
         outbox.addAfterRush(events.map(CouponIssuer::outgoing).toList());
     }
@@ -156,8 +156,8 @@ class CouponIssuer implements PoolOwner {
         return Outgoing.to(Topics.COUPON_EVENTS, id, event);
     }
 
-    /// Computed, so that no version has to be stored. A customer's later claim has a higher ticket,
-    /// and within a ticket the position only falls.
+    /// Computes the version of an event, so that none has to be stored. It always grows, because a
+    /// customer's later claim has a higher ticket, and the position of one ticket only falls.
     ///
     /// @param position 0 once the customer has left the queue, with or without a coupon
     private static long version(long ticket, long position) {

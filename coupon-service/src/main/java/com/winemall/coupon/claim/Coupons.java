@@ -27,8 +27,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class Coupons {
 
-    /// Codes for the requests that wait for them, by claim. Claims are written in batches; reading
-    /// each one back would cost a query for every claim.
+    /// Caches new codes by claim id, for the requests that wait for them. Claims are written in
+    /// batches, and reading each code back would cost a query for every claim.
     private final Cache<UUID, Code> newCodes =
             Caffeine.newBuilder()
                     .expireAfterWrite(Duration.ofSeconds(30))
@@ -65,7 +65,7 @@ class Coupons {
         return Optional.ofNullable(newCodes.getIfPresent(claimId));
     }
 
-    /// What events and mails about the coupons of these campaigns say.
+    /// Returns the name and the end of these campaigns, for use in events and mails.
     Map<UUID, Title> titles(Set<UUID> campaignIds) {
         Map<UUID, Title> titles = new HashMap<>();
         jdbc.sql("select id, name, valid_until from campaign where id = any(:ids::uuid[])")

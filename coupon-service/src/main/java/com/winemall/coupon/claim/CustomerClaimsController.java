@@ -22,7 +22,7 @@ class CustomerClaimsController {
         this.jdbc = jdbc;
     }
 
-    /// The newest 20.
+    /// Lists the customer's 20 newest claims.
     @Operation(summary = "List a customer's coupons and places in their queues")
     @GetMapping("/api/customers/{id}/claims")
     List<CustomerClaim> list(@PathVariable UUID id) {

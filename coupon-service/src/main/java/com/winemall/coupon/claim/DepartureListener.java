@@ -9,7 +9,7 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Ends the places of former customers in the queues of campaigns.
+/// Removes former customers from the queues of campaigns.
 @Component
 class DepartureListener extends BatchListener<UserEvent> {
 

@@ -16,7 +16,8 @@ public record Redemption(OrderId orderId, @Nullable Code code, State state) {
         return new Redemption(orderId, code, next);
     }
 
-    /// What the order has or had; null if the coupon was never redeemed.
+    /// Returns the redemption, even if the coupon was returned since; null if it was never
+    /// redeemed.
     State.@Nullable Redeemed redeemed() {
         return switch (state) {
             case State.Redeemed redeemed -> redeemed;
@@ -30,11 +31,11 @@ public record Redemption(OrderId orderId, @Nullable Code code, State state) {
         /// @param discount in minor units
         record Redeemed(long discount, Instant since) implements State {}
 
-        /// Permanent for this order.
+        /// The coupon was refused. The refusal is final for this order.
         record Refused(CouponProblem problem) implements State {}
 
-        /// The order has ended. Kept, so that a redemption that arrives after its return is
-        /// refused.
+        /// The order has ended. The row is kept, so that a `RedeemCoupon` that arrives after the
+        /// `ReturnCoupon` is refused.
         ///
         /// @param was null if the coupon was never redeemed
         record Returned(@Nullable Redeemed was) implements State {}

@@ -62,8 +62,8 @@ public final class RedemptionBatch {
         return customers;
     }
 
-    /// Beyond its limit, a customer's wrong code is always UNKNOWN, so that guessing does not
-    /// reveal the codes of other customers.
+    /// Sets how many wrong codes each customer may still try. Beyond that limit, a wrong code is
+    /// always reported as UNKNOWN, so that guessing does not reveal the codes of other customers.
     void limitAttempts(Map<CustomerId, Integer> left) {
         wrongCodesLeft.putAll(left);
     }
@@ -76,8 +76,9 @@ public final class RedemptionBatch {
         };
     }
 
-    /// Stores nothing: until the order is served, others may use the coupon. One that is not valid
-    /// yet may be by then, and the order's price is not known.
+    /// Checks a coupon without reserving it, so other orders may use it until this order is served.
+    /// A coupon that is not valid yet passes, because it may be valid by then. The minimum subtotal
+    /// is not checked, because the order's price is not known yet.
     private CouponReply check(CheckCoupon command) {
         var problem = problem(command, command.customerId());
         return problem == null || problem == CouponProblem.NOT_YET_VALID
@@ -132,7 +133,7 @@ public final class RedemptionBatch {
         return Code.of(command.couponCode()).map(coupons::get).orElse(null);
     }
 
-    /// Null if the coupon is another customer's.
+    /// Returns the command's coupon, or null if it is unknown or belongs to another customer.
     private @Nullable AssignedCoupon couponOf(CouponCommand command, CustomerId customer) {
         var coupon = couponOf(command);
         return coupon != null && coupon.owner().equals(customer) ? coupon : null;
@@ -146,7 +147,8 @@ public final class RedemptionBatch {
                 : CouponProblem.UNKNOWN;
     }
 
-    /// Succeeds without a redemption, too: the saga also undoes steps whose reply it has not seen.
+    /// Succeeds even if the order has no redemption, because the saga also compensates steps whose
+    /// reply it has not seen.
     private CouponReply giveBack(ReturnCoupon command) {
         var redemption = redemptions.get(command.orderId());
         if (redemption == null) {

@@ -101,7 +101,8 @@ class Redemptions {
     /// @throws OptimisticLockingFailureException if another instance has handled one of the orders
     ///   in the meantime; a retry reads its result
     void store(RedemptionBatch batch, Instant now) {
-        // Returns first, because another order of this batch may use the same coupon.
+        // Returned coupons are written first, because another order of this batch may redeem the
+        // same coupon.
         var rows =
                 batch.changed().stream()
                         .sorted(Comparator.comparing(row -> row.state() instanceof State.Redeemed))

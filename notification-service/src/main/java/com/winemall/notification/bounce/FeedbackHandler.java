@@ -15,9 +15,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Suppresses addresses and notes the feedback at the mail. The ids of SNS's messages are stored
-/// for as long as the messages are accepted, so that a lifted suppression does not return with a
-/// replayed message.
+/// Suppresses addresses and records the feedback on the mail. The ids of SNS messages are stored
+/// for as long as the messages are accepted, so that a replayed message cannot bring back a lifted
+/// suppression.
 @Component
 class FeedbackHandler implements DueRows {
 
@@ -33,7 +33,7 @@ class FeedbackHandler implements DueRows {
         this.ids = ids;
         this.mails = mails;
         this.meters = meters;
-        // Alerts see increases only, so that each counter has to exist before the first report.
+        // Alerts only detect increases, so each counter has to exist before the first report.
         for (var kind : MailFeedback.Kind.values()) {
             counter(kind);
         }

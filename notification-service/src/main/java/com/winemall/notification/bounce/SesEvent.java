@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The part of SES's JSON that is used here. The type is in `notificationType` if an identity
-/// reports, and in `eventType` if a configuration set does, which also repeats the mail's tags.
+/// The part of SES's JSON that is used here. Notifications of an SES identity have their type in
+/// `notificationType`. Events of a configuration set have it in `eventType`, and also include the
+/// mail's tags.
 record SesEvent(
         @Nullable String notificationType,
         @Nullable String eventType,
@@ -20,7 +21,8 @@ record SesEvent(
         @Nullable Complaint complaint,
         @Nullable SentMail mail) {
 
-    /// Other senders of the same AWS account may use the tag for something else.
+    /// The format of the `mail-id` tag is checked, because other senders in the same AWS account
+    /// may use that tag for something else.
     private static final Pattern UUID_FORMAT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 

@@ -19,7 +19,8 @@ import software.amazon.awssdk.messagemanager.sns.model.SnsSubscriptionConfirmati
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Receives SES's reports from SNS. Open to all callers: the message's signature is what counts.
+/// Receives SES's reports from SNS. The endpoint needs no login, because each message is
+/// authenticated by its signature.
 @RestController
 class SesNotificationController {
 
@@ -58,7 +59,7 @@ class SesNotificationController {
         }
     }
 
-    /// Empty also for what is not JSON: SES tests a new topic with a sentence.
+    /// Returns empty for a message that is not JSON, because SES tests a new topic with plain text.
     private Optional<MailFeedback> feedback(String event) {
         try {
             return Optional.ofNullable(json.readValue(event, SesEvent.class))

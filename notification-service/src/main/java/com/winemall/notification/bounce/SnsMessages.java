@@ -139,7 +139,8 @@ class SnsMessages {
         log.atInfo().addKeyValue("topic", message.topicArn()).log("SNS subscription confirmed");
     }
 
-    /// Read before the signature is checked: certificates are not fetched for unknown topics.
+    /// Reads the topic before the signature is checked, so that no certificate is fetched for an
+    /// unknown topic.
     private String topic(byte[] body) {
         try {
             JsonNode message = json.readTree(body);
@@ -168,7 +169,8 @@ class SnsMessages {
         return new ProblemException(SERVICE_UNAVAILABLE, "Amazon SNS cannot be reached");
     }
 
-    /// Fails for answers of 500 and more, and sends requests to the local mall's simulator.
+    /// An HTTP client that throws on a status of 500 or more. In the local mall, it redirects
+    /// requests to the simulator.
     private record SnsClient(SdkHttpClient http, @Nullable URI simulator) implements SdkHttpClient {
 
         @Override

@@ -27,7 +27,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Addresses that get no mails, for administrators. A claim of mails reads the same table.
+/// Lets administrators list and lift the suppressions of addresses. `MailClaims` reads the same
+/// table to decide whether a mail may be sent.
 @RestController
 @RequestMapping("/api/notifications/suppressions")
 class SuppressionController {
@@ -83,7 +84,7 @@ class SuppressionController {
         return PageOf.of(content, paging, total);
     }
 
-    /// Mails that were suppressed until then are not sent by this; an operator can resend them.
+    /// Lifting does not send the mails that were suppressed before. An operator can resend them.
     @Operation(summary = "Send mails to a suppressed address again")
     @PostMapping("/{id}/lift")
     Suppression lift(@PathVariable UUID id, Caller caller, @Valid @RequestBody Reason body) {

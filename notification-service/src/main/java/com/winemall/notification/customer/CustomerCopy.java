@@ -17,8 +17,8 @@ record CustomerCopy(
         @Nullable String name,
         @Nullable String locale) {
 
-    /// Empty for a new VIP, whose address is unchanged. Storing that event's version would make an
-    /// older event with a new address look outdated.
+    /// Returns no copy for the event about a new VIP, which has no address. Storing that event's
+    /// version would make an older event with a new address look outdated.
     static Stream<CustomerCopy> of(UserEvent event) {
         return switch (event) {
             case CustomerRegistered(var id, var version, var email, var name, var locale, _) ->

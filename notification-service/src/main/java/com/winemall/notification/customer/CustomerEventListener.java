@@ -69,7 +69,8 @@ class CustomerEventListener extends BatchListener<UserEvent> {
 
     private Stream<Mail> mails(UserEvent event) {
         return switch (event) {
-            // One mail for each customer, whichever order it was.
+            // The cause is the customer's id, so each customer gets this mail once, whichever order
+            // made them a VIP.
             case UserEvent.CustomerBecameVip(var id, _, var orderId, _) ->
                     Stream.of(
                             new Mail(
@@ -78,7 +79,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                                     null,
                                     new Addressee.Customer(id),
                                     new MailContent.BecameVip(orderId)));
-            // Sent by an earlier version of user-service.
+            // Only an earlier version of user-service sends link requests to this topic.
             case UserEvent.LinkRequest request -> links.mails(request);
             case UserEvent.CustomerRegistered _,
                     UserEvent.CustomerChanged _,

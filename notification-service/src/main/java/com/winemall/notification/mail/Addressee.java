@@ -11,6 +11,6 @@ public sealed interface Addressee {
 
     record Staff(String address) implements Addressee {}
 
-    /// An address that does not belong to a member yet, or soon will no longer.
+    /// An address that does not belong to a member yet, or that a member is about to give up.
     record Address(String address, MailLanguage language) implements Addressee {}
 }

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A mail that only this instance may send until its lease ends.
 ///
-/// @param claim an instance whose lease ended, and whose mail another one has claimed, can no
-///   longer change the mail
+/// @param claim identifies this lease. Once another instance has claimed the mail, the old claim
+///   can no longer change it
 /// @param customer absent for staff
 /// @param content the JSON of a [MailContent]
 /// @param attempts including this one
-/// @param sendIn delay, from the claim on, that keeps the configured rate
+/// @param sendIn how long to wait after the claim before sending, to keep to the configured rate
 public record ClaimedMail(
         MailId id,
         UUID claim,

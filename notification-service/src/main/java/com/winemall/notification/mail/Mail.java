@@ -35,9 +35,11 @@ public record Mail(
 
         private static final Duration LONG_LEAD = Duration.ofHours(3);
 
-        /// A customer with many hours to pay is reminded hours before, and by day.
+        /// Schedules a payment reminder. A customer who has many hours to pay is reminded hours
+        /// before the deadline, and in the daytime.
         ///
-        /// @param lead for a short time to pay
+        /// @param lead how long before the deadline to remind a customer who has only a short time
+        ///   to pay
         public static Optional<Schedule> ofPaymentReminder(
                 Instant deadline, Duration lead, ZoneId zone, Instant now) {
             var early = QuietHours.byDay(deadline.minus(LONG_LEAD), zone);
@@ -46,7 +48,8 @@ public record Mail(
                     : ofReminder(deadline, lead, now);
         }
 
-        /// When to remind of a deadline. Empty if the customer would have only just read of it.
+        /// Schedules a reminder `lead` before the deadline. Returns empty if less than twice that
+        /// time is left, because the customer would only just have read the first mail.
         public static Optional<Schedule> ofReminder(Instant deadline, Duration lead, Instant now) {
             return Duration.between(now, deadline).compareTo(lead.multipliedBy(2)) < 0
                     ? Optional.empty()

@@ -15,16 +15,18 @@ import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Mails that instances claim, send, and store the results of. Times are the database's, which all
-/// instances share.
+/// Claims mails for sending, and stores the results. All times come from the database's clock,
+/// which all instances share.
 @Repository
 class MailClaims {
 
-    /// Claims are made every 250 ms (see [MailSender]); the slots of one claim last until the next.
+    /// Claims are made every 250 ms (see [MailSender]). Slots are assigned far enough ahead to last
+    /// until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
-    /// The condition in SQL that the mail `later` makes the mail `earlier` untrue. The end of a
-    /// queue outdates the news of a place in it, and a call-off outdates the news about its sale.
+    /// The SQL condition that the mail `later` makes the mail `earlier` obsolete. The end of a
+    /// queue outdates the mail about a place in it, and a sale cancellation outdates the mails
+    /// about that sale.
     ///
     /// The causes of these mails begin with the id of the sale or campaign and a slash. A customer
     /// whom the queue of a release has passed over can join it again, so that end outdates only the
@@ -54,8 +56,8 @@ class MailClaims {
         this.pace = new Pace(settings.perSecond(), SLOTS_AHEAD);
     }
 
-    /// Claims mails that are due, as many as the rate and the caller allow. Those whose instance
-    /// crashed before the call to SES are due again when its lease ends.
+    /// Claims mails that are due, as many as the rate and the caller allow. If an instance crashes
+    /// before it calls SES, its mails are due again when its lease ends.
     List<ClaimedMail> claim(int max) {
         var untilNext = untilNextSlot();
         int slots = Math.min(pace.slots(untilNext), max);
@@ -78,9 +80,9 @@ class MailClaims {
 
     /// Locks the row with the next slot, so that instances claim one after the other.
     ///
-    /// For the rest of the transaction PostgreSQL has to read the index of due mails in its order:
-    /// its statistics lag behind a rush, and by them it would sort the whole backlog for each
-    /// claim.
+    /// It also turns off sequential and bitmap scans for the rest of the transaction, so that
+    /// PostgreSQL reads the index of due mails in order. Its statistics lag behind during a rush,
+    /// and would make it sort the whole backlog for each claim.
     private Duration untilNextSlot() {
         return jdbc.sql(
                         """
@@ -95,10 +97,10 @@ class MailClaims {
                 .single();
     }
 
-    /// An outdated mail is withdrawn here, because each attempt passes here, in whatever order the
-    /// messages have arrived. A mail that outdates another one waits while that is being sent, so
-    /// that it cannot overtake it. Instances claim one after the other, and see each other's
-    /// claims.
+    /// Outdated mails are withdrawn here, because every attempt passes through this query, in
+    /// whatever order the messages arrived. A mail that outdates another one waits while the other
+    /// is being sent, so that it cannot overtake it. This works because instances claim one after
+    /// the other, and see each other's claims.
     private List<ClaimedMail> claimDue(int max, Duration untilNext) {
         return jdbc.sql(
                         """
@@ -166,8 +168,8 @@ class MailClaims {
                 .list();
     }
 
-    /// To be committed before SES is called: from then on SES may have the mail, and no other
-    /// instance sends it.
+    /// Records that the call to SES starts. This must be committed before the call, because from
+    /// then on SES may have the mail, and no other instance may send it.
     ///
     /// @return the mails that may be sent: those that are still claimed, have not expired, and
     ///   whose lease is long enough for the call
@@ -189,8 +191,8 @@ class MailClaims {
                 .set();
     }
 
-    /// Marks mails IN_DOUBT whose instance crashed during the call to SES. If it was only slow, its
-    /// result is still stored.
+    /// Marks mails as IN_DOUBT if their lease ended during the call to SES, which usually means
+    /// that their instance crashed. If the instance was only slow, it can still store its result.
     ///
     /// @return their ids and kinds
     List<InDoubt> findInDoubt() {
@@ -285,7 +287,7 @@ class MailClaims {
     /// A finished attempt to send a mail.
     ///
     /// @param subject absent if the mail could not be rendered
-    /// @param retryIn matters if the mail was postponed
+    /// @param retryIn the delay until the next attempt; used only if the mail was postponed
     record Attempt(
             ClaimedMail mail, @Nullable String subject, SendResult result, Duration retryIn) {
 

@@ -15,9 +15,10 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The variables of a mail's templates, by name. Stored as JSON until the mail is sent: a component
-/// that is renamed or added has to be readable in rows of the version before. Names of people are
-/// not part of it. `MailRetention` deletes a `deliveryAddress` when its customer leaves.
+/// The variables of a mail's templates, by name. They are stored as JSON until the mail is sent, so
+/// rows of the previous version must stay readable when a component is renamed or added. Names of
+/// people are not part of the content. `MailRetention` deletes a `deliveryAddress` when its
+/// customer leaves.
 public sealed interface MailContent {
 
     default MailKind kind() {
@@ -27,9 +28,9 @@ public sealed interface MailContent {
     /// Caused by an order, or by what happened to one.
     sealed interface AboutOrder extends MailContent {}
 
-    /// What is to be paid beyond the wines.
+    /// Returns the delivery cost, which is the part of the total that is not for the wines.
     ///
-    /// @return null for nothing
+    /// @return null if there is no delivery cost
     private static @Nullable Amount delivery(Amount total, Amount subtotal, Amount discount) {
         long cost = total.units() - subtotal.units() + discount.units();
         return cost > 0 ? new Amount(cost) : null;
@@ -37,7 +38,8 @@ public sealed interface MailContent {
 
     /// @param paymentDueAt the last moment to pay
     /// @param queued true if the order had to wait for stock; else absent
-    /// @param timeToPay from the writing of the mail on; absent if the customer has just ordered
+    /// @param timeToPay the time that was left when the mail was written; absent if the customer
+    ///   has just ordered
     record OrderAccepted(
             OrderId orderId,
             List<Line> lines,
@@ -59,7 +61,8 @@ public sealed interface MailContent {
             return queued == null ? MailKind.ORDER_ACCEPTED : MailKind.RESERVATION_SERVED;
         }
 
-        /// With the time that is left, if the customer may be away.
+        /// Adds the time that is left to pay if the customer may be away, because the order was
+        /// queued or the payment window is long.
         public OrderAccepted writtenAt(Instant now) {
             var left = Duration.between(now, paymentDueAt);
             return left.isPositive() && (queued != null || QuietHours.isLong(left))
@@ -106,10 +109,11 @@ public sealed interface MailContent {
         }
     }
 
-    /// For every reason but missing stock and a missed payment deadline. Without the customer's own
-    /// words: the address may be another person's, and text can carry a link.
+    /// The mail for every reason except missing stock and a missed payment deadline. It does not
+    /// quote the customer's own note, because the address may be another person's and the note
+    /// could contain a link.
     ///
-    /// @param notCollectedBy if the customer did not collect the order by then
+    /// @param notCollectedBy the pick-up deadline, if the customer missed it
     /// @param message what staff wrote for the customer
     record OrderCanceled(
             OrderId orderId,
@@ -126,13 +130,13 @@ public sealed interface MailContent {
     record EventCalledOff(String name, String message) implements MailContent {}
 
     /// @param path of the page that shows the place
-    /// @param forCoupon else for wine
+    /// @param forCoupon true if the queue is for a coupon, false if it is for wine
     record QueueJoined(String name, long position, String path, boolean forCoupon)
             implements MailContent {}
 
     /// The queue has ended without wine or a coupon for the customer.
     ///
-    /// @param forCoupon else for wine
+    /// @param forCoupon true if the queue was for a coupon, false if it was for wine
     record QueueClosed(String name, boolean forCoupon) implements MailContent {}
 
     /// @param quantity 0 if the customer can only wish for bottles
@@ -214,7 +218,8 @@ public sealed interface MailContent {
             OrderId orderId, Amount amount, @Nullable String settlement, @Nullable String message)
             implements AboutOrder {}
 
-    /// For staff who want it. Nothing in it is about the customer.
+    /// Tells staff who have asked for it about a paid order. It contains no data about the
+    /// customer.
     ///
     /// @param storeName where it is collected; absent if it is sent, or staff decide
     record NewOrder(
@@ -260,8 +265,8 @@ public sealed interface MailContent {
         }
     }
 
-    /// @param byStaff else by the customer
-    /// @param deliveryAddress absent if it cannot be printed
+    /// @param byStaff true if staff changed the address, false if the customer did
+    /// @param deliveryAddress absent if it is unknown or could be shown as a link
     record AddressChanged(OrderId orderId, boolean byStaff, @Nullable String deliveryAddress)
             implements AboutOrder {}
 
@@ -293,12 +298,13 @@ public sealed interface MailContent {
     /// @param token of the link that confirms the address
     record EmailConfirmation(String token) implements MailContent {}
 
-    /// To the old address, when a member asks for another one.
+    /// Goes to the old address when a member asks to change it.
     ///
     /// @param hint of the new address; absent in mails of the version before
     record EmailChange(@Nullable String hint) implements MailContent {
 
-        /// Enough to recognise the address, and too little to carry a link to a stranger.
+        /// Shortens the new address to a hint. The hint is enough to recognise the address, but too
+        /// short to smuggle a link into a mail to a stranger.
         public static EmailChange to(String email) {
             return new EmailChange(email.replaceFirst("(\\w{0,3}).*@(\\w{0,5}).*", "$1…@$2…"));
         }

@@ -42,8 +42,8 @@ public enum MailKind {
     AD_SUSPENSION(MailContent.AdSuspension.class),
     AD_RESUMPTION(MailContent.AdResumption.class);
 
-    /// For queries: kinds that only a newer version of this service knows are left to its
-    /// instances.
+    /// The kinds that this version knows. Queries filter by them, so that mails of other kinds are
+    /// left to instances of the newer version that wrote them.
     static final String[] NAMES =
             Arrays.stream(values()).map(MailKind::name).toArray(String[]::new);
 

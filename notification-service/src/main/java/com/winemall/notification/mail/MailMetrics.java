@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 @Component
 class MailMetrics {
 
-    /// By the mail's status after the attempt.
+    /// The names of the counters, by the mail's status after the attempt.
     private static final Map<MailStatus, String> COUNTERS =
             Map.of(
                     MailStatus.SENT, "winemall.mail.sent",
@@ -23,7 +23,7 @@ class MailMetrics {
     private final MeterRegistry meters;
     private final Timer calls;
 
-    /// Alerts see increases only, so that each counter has to exist before its first mail.
+    /// Alerts only detect increases, so each counter has to exist before its first mail.
     MailMetrics(MeterRegistry meters) {
         this.meters = meters;
         this.calls = meters.timer("winemall.mail.call");

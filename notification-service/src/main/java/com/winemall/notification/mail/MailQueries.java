@@ -75,7 +75,8 @@ public class MailQueries {
                 .optional();
     }
 
-    /// What a mail says, unless only a newer version of this service knows its kind.
+    /// Returns the stored content of a mail. Returns empty if there is no such mail, or if only a
+    /// newer version of this service knows its kind.
     Optional<StoredContent> content(MailId id) {
         return jdbc.sql(
                         """
@@ -106,10 +107,10 @@ public class MailQueries {
                 .single();
     }
 
-    /// Mails that are due or being sent, by kind. The condition on `due_at` is for the index: it
-    /// would be read to the last reminder of all days to come, while a mail that has been tried is
-    /// due again within minutes. It uses `now()`: no index helps with `clock_timestamp()`, which is
-    /// volatile.
+    /// Counts the mails that are due or being sent, by kind. The condition on `due_at` keeps the
+    /// index scan from reading all future reminders. It excludes no retries, because those are due
+    /// within minutes. It uses `now()` because `clock_timestamp()` is volatile and cannot use an
+    /// index.
     Map<MailKind, Waiting> waiting() {
         Map<MailKind, Waiting> waiting = new EnumMap<>(MailKind.class);
         jdbc.sql(
@@ -134,13 +135,13 @@ public class MailQueries {
         return waiting;
     }
 
-    /// Until when these orders could be paid, as their customers were told.
+    /// Returns the payment deadlines of these orders, as the mails to their customers stated them.
     public Map<OrderId, Instant> paymentDeadlines(Set<OrderId> orders) {
         return deadlines(
                 orders, "paymentDueAt", MailKind.ORDER_ACCEPTED, MailKind.RESERVATION_SERVED);
     }
 
-    /// The same for orders that waited in a store.
+    /// Returns the pick-up deadlines of these orders, as the mails to their customers stated them.
     public Map<OrderId, Instant> pickupDeadlines(Set<OrderId> orders) {
         return deadlines(orders, "collectBy", MailKind.ORDER_READY);
     }
@@ -174,11 +175,12 @@ public class MailQueries {
     }
 
     /// The status is a literal, so that PostgreSQL can use partial indexes. A person's mails are
-    /// found first: PostgreSQL would look for them in all mails, newest first.
+    /// selected in a subquery, because PostgreSQL would otherwise walk through all mails, newest
+    /// first, to find them.
     private static String where(Filter filter) {
         List<String> conditions = new ArrayList<>(List.of("true"));
         if (filter.cause() != null) {
-            // An order, or what happened to it more than once: `<order id>/<version>`.
+            // The range matches the order's id itself, and causes such as `<order id>/<version>`.
             conditions.add("m.cause between :cause and :cause || '/z'");
         }
         if (filter.status() != null) {
@@ -237,10 +239,10 @@ public class MailQueries {
     /// @param oldestAge time since the oldest mail was due for the first time
     record Waiting(long mails, Duration oldestAge) {}
 
-    /// What is absent does not restrict the list.
+    /// A filter for mails. Fields that are null do not restrict the list.
     ///
-    /// @param recipient address, in any case
-    /// @param customer gets the mails, or has their address
+    /// @param recipient an address, compared case-insensitively
+    /// @param customer matches mails to this customer, and mails to the customer's address
     record Filter(
             @Nullable String cause,
             @Nullable String recipient,

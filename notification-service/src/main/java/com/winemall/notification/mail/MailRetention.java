@@ -14,13 +14,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Deletes what is no longer needed: old mails, of which those about orders belong to contracts and
-/// are kept longer, and the addresses of former customers.
+/// Deletes old mails and the addresses of former customers. Mails about orders are kept longer than
+/// others, because they are part of a contract.
 @Component
 public class MailRetention {
 
-    /// The `facts` of a mail to a former customer, in SQL: no address, no words about a
-    /// cancellation.
+    /// The SQL expression for the `facts` of a mail to a former customer. It removes the delivery
+    /// address and the message that staff wrote about a cancellation.
     static final String IMPERSONAL_FACTS =
             """
             (facts::jsonb - 'deliveryAddress'
@@ -44,9 +44,9 @@ public class MailRetention {
         this.clock = clock;
     }
 
-    /// Deletes the addresses of customers who are about to be forgotten: mails that went to an
-    /// address instead of a member, what SES said, where parcels went, and whether the address
-    /// bounced.
+    /// Deletes everything that contains the addresses of customers who have left: mails that were
+    /// sent to a plain address instead of a member, error texts from SES, delivery addresses, and
+    /// suppressions.
     public void forgetAddresses(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
@@ -89,15 +89,15 @@ public class MailRetention {
                 .update();
     }
 
-    /// Seldom, because it reads the whole table.
+    /// This runs only every six hours, because it reads the whole table.
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
     void deleteOldMails() {
         var now = clock.instant();
         deleteMails(now.minus(retention.contracts()), now.minus(retention.notices()));
     }
 
-    /// @param before those about orders are kept if they are newer
-    /// @param noticesBefore the same for all others
+    /// @param before mails about orders are deleted if they are older than this
+    /// @param noticesBefore all other mails are deleted if they are older than this
     void deleteMails(Instant before, Instant noticesBefore) {
         jdbc.sql(
                         """

@@ -76,7 +76,8 @@ class MailSender extends LeasedCalls<ClaimedMail> {
                                 .build());
     }
 
-    /// Mails wait while the sagas of a crowd run, and keep their order.
+    /// Claims no mails during a rush, so that the sagas can run first. The waiting mails keep their
+    /// order.
     @Override
     protected List<ClaimedMail> lease(Instant now, Instant until, int max) {
         return rush.isOn() ? List.of() : mails.claim(max);
@@ -115,8 +116,8 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         }
     }
 
-    /// The result is stored even if the database is down for a while: until the lease ends, no
-    /// other instance has the mail.
+    /// Stores the result, and retries while the database is down. That is safe until the lease
+    /// ends, because no other instance can claim the mail before then.
     private void finish(ClaimedMail mail, @Nullable String subject, SendResult result) {
         var attempt = attempt(mail, subject, result);
         try {

@@ -14,7 +14,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param staffLanguage of mails to staff
 /// @param reminderLead how long before the payment deadline a reminder is sent; there is none if
 ///   less than twice this is left when the order is accepted
-/// @param pickupReminderLead the same for an order that waits in a store
+/// @param pickupReminderLead how long before the pick-up deadline a reminder is sent
 /// @param perSecond mails sent in a second, by all instances together; 14 is the limit of a new SES
 ///   account
 /// @param lease how long an instance may take for a mail that it has claimed

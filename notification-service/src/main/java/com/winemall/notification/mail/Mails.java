@@ -23,8 +23,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Mails, from their cause until they are due. [MailClaims] has them while they are sent. Times are
-/// the database's, which all instances share.
+/// Writes mails, and changes them while they wait. [MailClaims] takes over when they are sent. All
+/// times come from the database's clock, which all instances share.
 @Repository
 public class Mails {
 
@@ -133,8 +133,8 @@ public class Mails {
                 .update();
     }
 
-    /// Gives orders a later payment deadline: mails that are sent from now on name it, and an
-    /// unsent reminder waits as much longer.
+    /// Moves the payment deadline in the mails about these orders. Mails that are sent from now on
+    /// state the new deadline, and an unsent reminder is postponed by the same amount.
     public void extendPayments(List<PaymentExtended> extensions) {
         if (extensions.isEmpty()) {
             return;
@@ -226,8 +226,8 @@ public class Mails {
                 .update();
     }
 
-    /// Makes mails due that wait for an address that is known: mail and customer were written by
-    /// two concurrent transactions.
+    /// Releases mails that still wait for an address although it is known. That happens when two
+    /// concurrent transactions write the mail and the customer.
     int releaseOverlooked() {
         return jdbc.sql(
                         """
@@ -335,7 +335,7 @@ public class Mails {
         };
     }
 
-    /// Of customers and staff it is read when the mail is sent.
+    /// Returns null for customers and staff, whose language is looked up when the mail is sent.
     private static @Nullable String language(Addressee addressee) {
         return addressee instanceof Addressee.Address(_, var language) ? language.tag() : null;
     }

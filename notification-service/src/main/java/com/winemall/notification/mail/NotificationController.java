@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Mails, for support and for those who got them.
+/// Lets support staff search and resend mails, and customers list their own.
 @RestController
 @RequestMapping("/api/notifications")
 class NotificationController {

@@ -2,5 +2,5 @@ package com.winemall.notification.mail;
 
 import java.time.Instant;
 
-/// Rendered without the date.
+/// A time that templates show without its date.
 public record TimeOfDay(Instant at) {}

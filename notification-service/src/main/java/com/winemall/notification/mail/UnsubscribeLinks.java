@@ -52,7 +52,7 @@ public class UnsubscribeLinks {
         return URI.create(shop + PATH + token(customer, product));
     }
 
-    /// What a token is about; empty if it is not valid.
+    /// Returns the customer and the product of a token, or empty if the token is not valid.
     public Optional<Subscription> read(@Nullable String token) {
         var text = Objects.requireNonNullElse(token, "");
         try {

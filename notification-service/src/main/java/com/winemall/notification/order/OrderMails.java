@@ -27,7 +27,8 @@ final class OrderMails {
     static @Nullable MailContent contentOf(OrderOutcome outcome, @Nullable Instant missed) {
         return switch (outcome) {
             case OrderOutcome.OrderCompleted completed ->
-                    // With nothing to pay, the next mail says that it is paid.
+                    // An order with nothing to pay needs no such mail, because the mail that it is
+                    // paid follows.
                     completed.total() == 0 ? null : accepted(completed);
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
             case OrderOutcome.OrderAwaitingStock waiting ->
@@ -128,7 +129,8 @@ final class OrderMails {
                 : address;
     }
 
-    /// The order. What can happen to it again has a mail each time.
+    /// Returns the cause of the event's mail, which is normally the order's id. For events that can
+    /// happen to an order more than once, the version is appended, so that each gets its own mail.
     static String causeOf(OrderEvent event) {
         return event instanceof OrderEvent.OrderShipped
                         || event instanceof OrderEvent.AddressChanged
@@ -138,7 +140,8 @@ final class OrderMails {
                 : event.orderId().toString();
     }
 
-    /// The payment reminder has the order itself as its cause, which is settled by then.
+    /// The pick-up reminder needs a cause of its own. The order's id is the cause of the payment
+    /// reminder and is already settled by then, so a reminder with it would be withdrawn.
     static String pickupCauseOf(OrderEvent event) {
         return event.orderId() + "/pickup";
     }
@@ -151,7 +154,7 @@ final class OrderMails {
                     OrderEvent.OrderPaid _,
                     OrderEvent.PaymentTimedOut _,
                     OrderEvent.OrderCancelRequested _,
-                    // The reminder names the old amount.
+                    // After a reduction, the reminder would state the old amount.
                     OrderEvent.OrderReduced _,
                     OrderEvent.AddressChanged _,
                     OrderEvent.OrderShipped _,
@@ -228,7 +231,8 @@ final class OrderMails {
         return switch (canceled.reason()) {
             case STOCK_OUT -> new MailContent.OutOfStock(canceled.orderId(), canceled.shortages());
             case PAYMENT_TIMEOUT -> new MailContent.OrderTimedOut(canceled.orderId(), missed);
-            // An unknown product will not come back into stock, and has no quantity to report.
+            // An unknown product does not get the out-of-stock mail, because it will not come back
+            // into stock and has no quantity to report.
             case PRODUCT_NOT_FOUND,
                     COUPON_REJECTED,
                     CUSTOMER_REQUEST,

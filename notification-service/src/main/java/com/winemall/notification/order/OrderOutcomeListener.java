@@ -85,14 +85,16 @@ class OrderOutcomeListener extends BatchListener<OrderOutcome> {
                         .ifPresent(wanted::add);
             } else if (outcome instanceof OrderCanceled canceled
                     && canceled.reason() == CancelReason.STOCK_OUT) {
-                // It never had a reminder.
+                // An order that was out of stock never had a reminder, so its cause need not be
+                // settled.
                 outOfStock.put(mail.id(), canceled);
             } else if (outcome instanceof OrderCanceled) {
                 settled.add(mail.cause());
             }
         }
         outOfStock.keySet().retainAll(mails.write(wanted));
-        // In this order: restocks lock products before subscriptions, too.
+        // The order of these calls avoids a deadlock: restocks also lock products before
+        // subscriptions.
         notices.outOfStock(outOfStock.values());
         notices.ordered(only(OrderCompleted.class, outcomes));
         mails.settle(settled);
@@ -101,7 +103,8 @@ class OrderOutcomeListener extends BatchListener<OrderOutcome> {
     /// The deadlines of orders that were not paid or not collected in time, from an outcome of the
     /// same poll or from the mail that told the customer.
     private Map<OrderId, Instant> missedDeadlines(List<OrderOutcome> outcomes) {
-        // Without such a mail, the shop itself was too late.
+        // If an overdue order has no mail with a pick-up deadline, the shop was too late and not
+        // the customer.
         var deadlines = queries.pickupDeadlines(ended(outcomes, CancelReason.OVERDUE));
         var unpaid = ended(outcomes, CancelReason.PAYMENT_TIMEOUT);
         deadlines.putAll(queries.paymentDeadlines(unpaid));

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Writes mails to customers in a campaign's queue. A customer who gets a coupon at once has its
-/// code in the answer to the claim.
+/// Writes mails to customers in a campaign's queue. A customer who gets a coupon at once gets no
+/// mail, because the response to the claim contains the code.
 @Component
 class CouponMailListener extends BatchListener<CouponEvent> {
 

@@ -11,11 +11,12 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Writes mails to customers in the queues of sale events and on the lists of allocations. Those
-/// who are served get a mail about their order.
+/// Writes mails to customers in the queues of sales and on the lists of allocations. Customers who
+/// are served get a mail about their order instead.
 ///
-/// The news of a place is held back during a rush, so it can arrive after the end of the queue or
-/// after a call-off. `MailClaims` withdraws such a mail, and relies on the form of its cause.
+/// The message about a place in a queue is held back during a rush, so it can arrive after the
+/// queue has ended or the sale was cancelled. `MailClaims` withdraws such a mail, and relies on the
+/// format of its cause to do so.
 @Component
 class QueueMailListener extends BatchListener<QueueEvent> {
 

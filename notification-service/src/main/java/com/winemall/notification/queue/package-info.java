@@ -1,4 +1,4 @@
-/// Mails to customers in the queues of sale events.
+/// Mails to customers in the queues of sales.
 @NullMarked
 package com.winemall.notification.queue;
 

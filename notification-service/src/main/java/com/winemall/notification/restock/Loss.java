@@ -21,7 +21,7 @@ record Loss(CustomerId customerId, ProductId productId, Instant orderedAt) {
 
     private static final int TIME_ORDERED = 7;
 
-    /// One for each product that was short.
+    /// Returns one loss for each product that was short.
     static List<Loss> of(OrderCanceled canceled) {
         var orderedAt = orderedAt(canceled.orderId(), canceled.at());
         return canceled.shortages().stream()

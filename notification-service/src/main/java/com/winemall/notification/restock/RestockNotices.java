@@ -29,8 +29,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
 
-/// A notice ends when its customer orders the wine, after [RestockSettings#mailsMax] mails, or on
-/// request; not when another customer was faster.
+/// Manages restock notices. A notice ends when its customer orders the wine, after
+/// [RestockSettings#mailsMax] mails, or on request. It does not end just because other customers
+/// bought the restocked wine first.
 @Component
 public class RestockNotices {
 
@@ -123,7 +124,8 @@ public class RestockNotices {
         withdraw(customer, product);
     }
 
-    /// Like [#unsubscribe], and no order that is out of stock subscribes the customer again.
+    /// Like [#unsubscribe], but also prevents later out-of-stock orders from subscribing the
+    /// customer again.
     ///
     /// @return false if the customer had opted out before
     @Transactional
@@ -156,8 +158,8 @@ public class RestockNotices {
 
     /// @param subscribeOutOfStock whether customers whose order was out of stock get a notice
     ///   without asking for it; in Korea that is advertising, which needs their consent
-    /// @param mailsMax restocks that one notice tells of, unless the customer orders the wine
-    ///   before
+    /// @param mailsMax the most mails that one notice sends; it ends earlier if the customer orders
+    ///   the wine
     @Validated
     @ConfigurationProperties("winemall.restock")
     record RestockSettings(

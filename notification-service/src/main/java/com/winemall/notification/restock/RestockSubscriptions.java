@@ -29,7 +29,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class RestockSubscriptions {
 
-    /// For one customer.
+    /// The most subscriptions that one customer can have.
     private static final int SUBSCRIPTIONS_MAX = 1_000;
 
     private final JdbcClient jdbc;
@@ -38,8 +38,9 @@ public class RestockSubscriptions {
         this.jdbc = jdbc;
     }
 
-    /// Until the transaction ends, no restock of these products can be [stored][#store]. So a
-    /// restock is either known here, or finds the subscriptions that this transaction adds.
+    /// Returns the last restock of each product, and blocks [storing][#store] new ones until the
+    /// transaction ends. So a concurrent restock is either returned here, or sees the subscriptions
+    /// that this transaction adds.
     Map<ProductId, StockReplenished> lockLastRestocks(Set<ProductId> products) {
         var ids = texts(products, id -> id);
         jdbc.sql(
@@ -117,7 +118,8 @@ public class RestockSubscriptions {
                 .list();
     }
 
-    /// Subscribes customers, but for those who are subscribed, have opted out, or have left.
+    /// Subscribes the customers, except those who are already subscribed, have opted out, or have
+    /// left.
     ///
     /// @param mended the losses of products that have come back since; a mail is counted for them
     /// @return new subscriptions for which a mail was counted
@@ -151,9 +153,9 @@ public class RestockSubscriptions {
                 .list();
     }
 
-    /// Counts a mail for the next subscribers of a product, and deletes subscriptions with their
-    /// last mail. Customers whose order was placed after the restock are left out: they know that
-    /// the wine is gone again.
+    /// Returns the next page of a product's subscribers and counts a mail for each. A subscription
+    /// that reaches its last mail is deleted. Customers whose order was placed after the restock
+    /// are left out, because they know that the wine is gone again.
     ///
     /// @param after the last customer of the call before; null for the first call
     /// @return the customers to tell, by id; fewer than `max` if there are no more
@@ -240,8 +242,8 @@ public class RestockSubscriptions {
                 .single();
     }
 
-    /// Subscribes a customer who asks for it, also after an opt-out. The product need not exist:
-    /// there is no restock of one that does not.
+    /// Subscribes a customer who asks for it, even after an opt-out. The product is not checked,
+    /// because a subscription to an unknown product never leads to a mail.
     ///
     /// @return false if the customer has too many subscriptions
     boolean subscribe(CustomerId customer, ProductId product) {

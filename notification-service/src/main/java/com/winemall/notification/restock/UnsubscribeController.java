@@ -23,8 +23,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The unsubscribe links in restock notices, which work without a login. GET only asks, because
-/// virus scanners open links. POST unsubscribes; mail programs send it, too (RFC 8058).
+/// The unsubscribe links in restock notices, which work without a login. GET only shows a
+/// confirmation page, because virus scanners open links. POST unsubscribes, and mail programs can
+/// send it directly (RFC 8058).
 @RestController
 @RequestMapping("/api/restock-subscriptions/unsubscribe")
 class UnsubscribeController {

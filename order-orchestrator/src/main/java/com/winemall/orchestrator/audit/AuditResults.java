@@ -44,7 +44,8 @@ class AuditResults {
                 .optional();
     }
 
-    /// Schedules the next audit, unless the lease has expired or [#save] has scheduled a recheck.
+    /// Schedules the next audit, unless another instance has claimed the expired lease or [#save]
+    /// has scheduled a recheck.
     void scheduleNext(OffsetDateTime leaseEnd, Duration delay) {
         jdbc.sql(
                         """

@@ -17,7 +17,7 @@ record AuditSettings(
         @NotNull Instances notifications,
         @DefaultValue Schedule schedule) {
 
-    /// @param interval between two audits; zero for none
+    /// @param interval the time between two audits; zero turns scheduled audits off
     record Schedule(@DefaultValue("0s") Duration interval) {
 
         boolean isOn() {

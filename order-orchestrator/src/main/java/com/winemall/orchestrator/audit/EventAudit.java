@@ -8,10 +8,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.client.RestClientException;
 
-/// Compares sale events with the units that product-service keeps for them.
+/// Compares sales with the units that product-service keeps for them.
 ///
-/// An event changes its status before it asks for something, and again after the answer. So one
-/// that is the same before and after the stock is read needs no grace period.
+/// A sale changes its status before it sends a command, and again after the reply. So the audit
+/// needs no grace period: it only checks sales that are the same before and after the stock is
+/// read.
 final class EventAudit {
 
     private static final String NAME =
@@ -47,7 +48,8 @@ final class EventAudit {
         }
     }
 
-    /// The stock may be ahead of the event: the news of more units is on its way.
+    /// The stock may have more units than the sale knows of, because the message that announces
+    /// them may still be on its way.
     private static boolean agree(Event event, @Nullable Units units) {
 
         var own = units != null && units.productId().equals(event.productId()) ? units : null;
@@ -86,8 +88,8 @@ final class EventAudit {
         }
     }
 
-    /// @param available units that it was told are earmarked
-    /// @param requests for units so far
+    /// @param available the earmarked units that product-service has reported to the sale
+    /// @param requests how often the sale has asked for units
     record Event(
             UUID eventId,
             UUID productId,

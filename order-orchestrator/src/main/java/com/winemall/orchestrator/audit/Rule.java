@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// An invariant between services that must hold for every order.
 ///
 /// @param needs the facts it is about, besides the saga
-/// @param test returns what is wrong with an order, or null. Holds that expire before the instant
-///   are ignored
+/// @param test returns what is wrong with an order, or null. It ignores holds that expire before
+///   the given instant
 record Rule(String sentence, Set<Source> needs, BiFunction<Facts, Instant, @Nullable String> test) {
 
     static final List<Rule> ALL =
@@ -66,8 +66,9 @@ record Rule(String sentence, Set<Source> needs, BiFunction<Facts, Instant, @Null
                 : order.orderId() + " is " + order.status() + ", its saga at " + saga.state();
     }
 
-    /// In the other states a saga waits for a reply only, so none may be there for longer than the
-    /// grace period.
+    /// Whether the order's status matches the state of its saga. States in which the saga only
+    /// waits for a reply never match, because no saga may stay in them for longer than the grace
+    /// period.
     private static boolean fits(OrderFact order, SagaState state) {
         return switch (state) {
             case AWAIT_STOCK -> order.status().equals("RESERVED");
@@ -144,7 +145,8 @@ record Rule(String sentence, Set<Source> needs, BiFunction<Facts, Instant, @Null
                         + (order == null ? "not known" : order.status());
     }
 
-    /// An older version of a service does not say how many.
+    /// Compares the units of the order with those of its hold. The check is skipped if a service
+    /// runs an older version, which does not report units.
     private static @Nullable String otherUnits(Facts facts) {
         var order = facts.order();
         var hold = facts.hold();

@@ -164,7 +164,7 @@ class ShopAudit {
                 .equals(new Facts(id, facts, sagas.of(List.of(id)).get(id)));
     }
 
-    /// The preceding id, so that the next page starts with this one.
+    /// Returns the preceding id, so that the page after it starts with the given id.
     private static UUID before(UUID id) {
         long low = id.getLeastSignificantBits();
         return new UUID(id.getMostSignificantBits() - (low == 0 ? 1 : 0), low - 1);

@@ -64,7 +64,8 @@ class DeadLettersController {
         this.json = json;
     }
 
-    /// The newest first. Services that do not respond are left out and named.
+    /// Lists the newest letters first. Services that do not respond are skipped, and the response
+    /// names them in `unavailable`.
     @Operation(summary = "Search the dead letters of all services")
     @GetMapping
     @Parameter(name = "topic", in = ParameterIn.QUERY, schema = @Schema(type = "string"))
@@ -81,7 +82,8 @@ class DeadLettersController {
             HttpServletRequest request,
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
                     String authorization) {
-        // Each service may have all letters of the page.
+        // All letters up to the end of this page may come from one service, so each service is
+        // asked for that many.
         long wanted = paging.offset() + paging.size();
         int chunk = (int) Math.min(wanted, Paging.SIZE_MAX);
         var query = Objects.toString(request.getQueryString(), "");
@@ -156,7 +158,7 @@ class DeadLettersController {
         return decide(id, "discard", body, request, authorization);
     }
 
-    /// Only the service that has the letter knows it, so all are asked.
+    /// Sends the decision to all services, because the id does not say which one has the letter.
     private ResponseEntity<?> decide(
             String id,
             String decision,
@@ -180,7 +182,8 @@ class DeadLettersController {
         return forward(responses.getFirst(), request);
     }
 
-    /// As if the service had been called directly.
+    /// Passes a service's response on to the client. A problem's `instance` is replaced by the path
+    /// of this request.
     private ResponseEntity<?> forward(ResponseEntity<String> response, HttpServletRequest request) {
         var document = json.readTree(response.getBody());
         if (document instanceof ObjectNode problem && problem.has("instance")) {

@@ -5,8 +5,9 @@ import java.util.Optional;
 /// The commands that a participant has not read yet.
 public interface Backlogs {
 
-    /// Answers within a few seconds, also if Kafka does not.
+    /// Returns within a few seconds, even if Kafka does not answer.
     ///
-    /// @return what operators have to know; empty if the participant has read all commands
+    /// @return a description of the backlog for operators; empty if the participant's consumer is
+    ///   running and has read all commands
     Optional<String> of(Participant participant, String topic);
 }

@@ -48,8 +48,8 @@ import org.springframework.stereotype.Component;
 /// Decides what a message does to a saga: the new state, the commands and outcomes to send, the log
 /// entries. Pure: no clock, no randomness, no I/O.
 ///
-/// A participant refuses a command: the steps before it are compensated. A participant does not
-/// reply: the command is sent again, with growing delays, as long as the stock is held.
+/// If a participant refuses a command, the steps before it are compensated. If a participant does
+/// not reply, the command is sent again, with growing delays, as long as the stock is held.
 /// Compensation is repeated until it succeeds.
 @Component
 public final class Decider {
@@ -134,8 +134,8 @@ public final class Decider {
             case StockAwaited awaited -> transition.awaitStock(awaited);
             case StockRejected(_, _, var reason, var shortages) ->
                     transition.refused(reply, reason, shortages, null);
-            // It was fine when the order joined the queue. The customer decides about the full
-            // price.
+            // The coupon was valid when the order joined the queue. The order goes on without it,
+            // and the customer decides whether to pay the full price.
             case CouponRejected _ when saga.isServedFromQueue() -> {
                 transition.stepEnded(pending.step());
                 transition.completed(reply);
@@ -151,8 +151,8 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// What the coupon leaves to pay is waived if it is too little to be charged. The delivery cost
-    /// is never waived.
+    /// Returns the coupon's discount, or the whole subtotal if the rest would be too little for the
+    /// payment provider to charge. The delivery cost is never waived.
     private long discount(Saga saga, long ofCoupon) {
         long rest = saga.subtotal() - ofCoupon + saga.deliveryCost();
         return rest < charges.chargeMin() ? saga.subtotal() : ofCoupon;
@@ -192,9 +192,10 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// Versions alone do not tell. An authorisation or the end of an order counts even if a newer
-    /// event, such as an extension or the refund, arrived before it; and a repeated authorisation
-    /// has the order's present version.
+    /// Whether the saga has handled this event before. Comparing versions is not enough: an
+    /// authorisation or the end of an order must be handled even if a newer event, such as an
+    /// extension or the refund, arrived before it. Also, a repeated authorisation carries the
+    /// order's current version, so it may look new.
     private static boolean wasUsed(Saga saga, OrderEvent event) {
         boolean isOld = event.version() <= saga.orderVersion();
         var state = saga.state();

@@ -21,9 +21,9 @@ public record Decision(Saga saga, Verdict verdict, List<Message> messages, List<
 
     public enum Verdict {
         CHANGED,
-        /// The message was used before. What it caused is sent again.
+        /// The message was handled before. The pending command or the outcome is sent again.
         REPEATED,
-        /// Passed on; the saga itself is unchanged.
+        /// The message is passed on to another service, and the saga itself is unchanged.
         RELAYED,
         /// The saga does not wait for this message.
         STALE,

@@ -29,7 +29,8 @@ public class EndedSagas {
         var first = current.minus(Duration.ofMinutes(MINUTES - 1));
         counted.headMap(first).clear();
         counted.tailMap(current, false).clear();
-        // A transaction may have set a time in the minute before, and committed after it.
+        // The minute before the last counted one is read again, because a transaction may have
+        // taken its timestamp in that minute and committed later.
         var from = counted.isEmpty() ? first : counted.lastKey().minus(Duration.ofMinutes(1));
         var since = from.isBefore(first) ? first : from;
         for (var at = since; !at.isAfter(current); at = at.plus(Duration.ofMinutes(1))) {

@@ -44,7 +44,7 @@ public record LogEntry(
         RESENT,
         REPLY,
         STALE_REPLY,
-        /// Cancelled, because the customer would have had too little time to pay.
+        /// The order was cancelled, because the customer would have had too little time to pay.
         OVERDUE,
         OPERATOR,
         /// An event of order-service.

@@ -39,7 +39,7 @@ public class OperatorHandler {
         return decision.changed();
     }
 
-    /// What [#handle] would do now; nothing is stored or sent.
+    /// Returns what [#handle] would decide now, without storing or sending anything.
     ///
     /// @return empty if there is no such saga
     @Transactional(readOnly = true)

@@ -48,13 +48,14 @@ public final class PlaceOrderSaga {
         return List.of(definition(1, stages.subList(1, stages.size())), definition(2, stages));
     }
 
-    /// Version 2 only where it differs: in a rolling update, instances of the version before handle
-    /// new orders, too.
+    /// Chooses version 2 only for orders that need its extra step. During a rolling update, older
+    /// instances handle new orders too, and they only know version 1.
     static int versionFor(OrderPlaced order) {
         return mayWaitWithCoupon(order) ? 2 : 1;
     }
 
-    /// An order with a coupon that may wait for days is refused at once if the coupon is wrong.
+    /// Whether the order has a coupon and may wait for stock. Its coupon is checked first, so that
+    /// a wrong coupon is refused at once and not after days of waiting.
     private static boolean mayWaitWithCoupon(OrderPlaced order) {
         return order.couponCode() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE;
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param answered the command whose reply was used last
 /// @param discount in minor units
 /// @param paymentDueAt the customer's deadline
-/// @param paused by an operator: no command is sent
+/// @param paused whether an operator has paused the saga, which then sends no commands
 /// @param orderVersion of the newest order event that was used
 /// @param version incremented with each change
 public record Saga(
@@ -77,8 +77,8 @@ public record Saga(
         return subtotal() - discount + deliveryCost();
     }
 
-    /// Whether the customer had to wait for the units: in the product's queue, or in the queue of a
-    /// sale event, which ends before the order is placed.
+    /// Whether the customer had to wait for the units, either in the product's queue or in the
+    /// queue of a sale. The wait in a sale's queue ends before the order is placed.
     public boolean isServedFromQueue() {
         return (reservation != null && reservation.fromLine())
                 || (order.eventId() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE);
@@ -95,7 +95,8 @@ public record Saga(
                 : QuietHours.deadline(now, paymentWindow(), ZoneId.of(order.zone()));
     }
 
-    /// How long this window lasts at most: when it begins is not known before the stock is held.
+    /// Returns how long the window can last if quiet hours extend it. The maximum is needed because
+    /// the start of the window is not known until the stock is held.
     Duration longest(Duration window) {
         return order.zone() == null ? window : QuietHours.longest(window);
     }

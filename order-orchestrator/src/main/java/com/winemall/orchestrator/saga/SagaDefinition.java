@@ -31,7 +31,7 @@ public record SagaDefinition(String name, int version, List<Stage> stages, Miles
         }
     }
 
-    /// The first stage that this order has.
+    /// Returns the first stage that applies to this order.
     Stage first(Saga saga) {
         return next(saga, 0);
     }

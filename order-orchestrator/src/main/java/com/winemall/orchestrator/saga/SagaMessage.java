@@ -10,7 +10,7 @@ public sealed interface SagaMessage {
 
     OrderId orderId();
 
-    /// How the log names it.
+    /// The name of the message in log lines.
     default String name() {
         return getClass().getSimpleName();
     }

@@ -17,7 +17,8 @@ public final class SagaOutgoing {
 
     private SagaOutgoing() {}
 
-    /// What the decisions on a poll's messages send, each in the trace of its message.
+    /// Returns the messages that the decisions on a poll send. Each continues the trace of the
+    /// message that caused it.
     public static List<Outgoing> of(
             List<? extends Received<?>> poll, List<Optional<Decision>> decisions) {
         List<Outgoing> outgoing = new ArrayList<>();

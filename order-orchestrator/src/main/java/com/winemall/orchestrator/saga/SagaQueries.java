@@ -27,12 +27,12 @@ public interface SagaQueries {
     /// Counts the sagas that have not ended.
     List<Group> openSagas(Instant now);
 
-    /// Counts the sagas that ended, for each minute with any.
+    /// Counts the sagas that ended, by minute. Minutes in which none ended are left out.
     List<Minute> ended(Instant since);
 
-    /// @param at its start
-    /// @param notPaidInTime and the next two: ended orders, by reason
-    /// @param cancelled for any other reason
+    /// @param at the start of the minute
+    /// @param notPaidInTime orders that ended because their payment deadline passed
+    /// @param cancelled orders that ended for a reason other than the deadline or missing stock
     record Minute(Instant at, long paid, long notPaidInTime, long outOfStock, long cancelled) {}
 
     /// @param oldest when the oldest saga was started
@@ -57,6 +57,7 @@ public interface SagaQueries {
         }
     }
 
-    /// The latest reduction of each order that had one. It is only in the log, not in the saga.
+    /// Returns the latest reduction of each order that had one. Reductions are stored only in the
+    /// log, not in the saga.
     Map<OrderId, OrderReduced> reductions(List<OrderId> orders);
 }

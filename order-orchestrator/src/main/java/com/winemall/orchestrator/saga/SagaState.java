@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga;
 /// The state of a saga. Stored, and shown to operators.
 public enum SagaState {
     ORDER_PENDING,
-    /// Only before an order that may have to wait for stock.
+    /// Only an order that has a coupon and may have to wait for stock passes through this state.
     CHECK_COUPON,
     CHECK_STOCK,
     /// Out of stock: the order waits in the product's queue.

@@ -10,9 +10,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param budget how long the steps may take together; added to the duration of the stock's hold
 /// @param margin between the payment deadline and the end of the hold, for clock skew and for
 ///   committing the stock after the payment
-/// @param replyTimeout until a command is sent again; doubles with each attempt
+/// @param replyTimeout the wait before a command is sent again; doubles with each attempt
 /// @param replyTimeoutMax the limit of that doubling
-/// @param queuedReplyTimeoutMax the same while the order waits in a product's queue
+/// @param queuedReplyTimeoutMax the limit while the order waits in a product's queue
 @ConfigurationProperties("winemall.saga")
 public record SagaTimes(
         Duration budget,
@@ -36,7 +36,7 @@ public record SagaTimes(
         return paymentWindow.plus(budget).plus(margin);
     }
 
-    /// How long after the payment deadline a completed order's saga is due at the latest.
+    /// The longest time between the payment deadline of a completed order and its [Saga#dueAt].
     public Duration publishedAfterDeadlineMax() {
         return holdFor(Duration.ZERO).plus(margin);
     }

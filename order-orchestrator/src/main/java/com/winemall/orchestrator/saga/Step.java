@@ -38,7 +38,7 @@ public record Step(
         };
     }
 
-    /// The same for every resend.
+    /// Returns the id of the step's command, which stays the same when the command is sent again.
     CommandId commandId(OrderId order, Direction direction) {
         return new CommandId(order + "/" + name + "/" + direction.name().toLowerCase(Locale.ROOT));
     }
@@ -51,13 +51,13 @@ public record Step(
     }
 
     public enum Kind {
-        /// May be refused. Changes nothing, so it is not compensated.
+        /// The step may be refused. It changes nothing, so it is not compensated.
         CHECK,
-        /// May be refused, and is compensated when a later step fails.
+        /// The step may be refused, and is compensated when a later step fails.
         COMPENSATABLE,
         /// The last step that may be refused.
         PIVOT,
-        /// Cannot be refused, only delayed.
+        /// The step cannot be refused, only delayed.
         RETRIABLE
     }
 

@@ -21,7 +21,8 @@ final class StockReductions {
     static Decision requested(Saga saga, OrderReduced event, Instant now) {
         var id = new CommandId(saga.orderId() + "/" + STEP + "/" + event.version());
         List<Message> command =
-                // order-service repeats the event after the pause.
+                // A paused saga sends no command. order-service repeats the event, so the command
+                // is sent after the pause.
                 saga.paused()
                         ? List.of()
                         : List.of(

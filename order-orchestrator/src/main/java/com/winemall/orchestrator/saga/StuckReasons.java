@@ -31,7 +31,7 @@ public class StuckReasons {
         this.backlogs = backlogs;
     }
 
-    /// The reasons of those sagas that are stuck.
+    /// Returns the reason for each saga that is stuck. The other sagas are left out.
     public Map<OrderId, String> of(Collection<Saga> sagas, Instant now) {
         Map<Participant, Optional<String>> known = new HashMap<>();
         Map<OrderId, String> reasons = new HashMap<>();
@@ -59,7 +59,8 @@ public class StuckReasons {
         if (pending == null) {
             return null;
         }
-        // Waiting for days in a product's queue is normal; silence is not.
+        // An order may wait in a product's queue for days, so it only counts as stuck if
+        // product-service stops replying.
         boolean inQueue = saga.state() == SagaState.AWAIT_STOCK;
         boolean stuck =
                 inQueue

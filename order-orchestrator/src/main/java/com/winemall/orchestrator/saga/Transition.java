@@ -41,7 +41,8 @@ final class Transition {
     private boolean paused;
     private long orderVersion;
 
-    /// Made from the saga as it is after the decision.
+    /// The messages to send. They are functions because they are built from the saga as it is after
+    /// the decision.
     private final List<Function<Saga, Message>> messages = new ArrayList<>();
 
     private final TransitionLog log;
@@ -131,7 +132,7 @@ final class Transition {
         compensateNext();
     }
 
-    /// The pending command has its final reply.
+    /// Records the final reply to the pending command, and returns the command's step.
     ///
     /// @throws IllegalStateException if the command has another direction
     private Step answered(SagaReply reply, Direction direction) {
@@ -172,7 +173,8 @@ final class Transition {
         return latest != null && now.isAfter(latest);
     }
 
-    /// Half of the payment window must be left. Null if there is no limit: before the stock is
+    /// Returns the last moment at which the order can be completed and still leave the customer
+    /// half of the payment window. Returns null if there is no such limit: before the stock is
     /// held, once the customer has a deadline, and during compensation.
     private @Nullable Instant latestCompletion() {
         if (reservation == null || paymentDueAt != null || cancellation != null) {
@@ -209,7 +211,8 @@ final class Transition {
         if (state == SagaState.ORDER_COMPLETED) {
             var heldUntil = Objects.requireNonNull(reservation).heldUntil();
             paymentDueAt = earlier(saga(0).paymentDeadline(now), heldUntil.minus(times.margin()));
-            // The hold of a long window may last hours beyond the deadline.
+            // With a long payment window, the hold may last hours beyond the deadline. The saga
+            // does not wait that long for order-service.
             dueAt =
                     earlier(
                             publishedBy(heldUntil),
@@ -230,7 +233,8 @@ final class Transition {
         dueAt = publishedBy(heldUntil);
     }
 
-    /// By then order-service should have published that the order is paid or timed out.
+    /// Returns the time by which order-service should have published that the order is paid or has
+    /// timed out.
     private Instant publishedBy(Instant heldUntil) {
         return heldUntil.plus(times.margin());
     }
@@ -243,7 +247,8 @@ final class Transition {
         messages.add(saga -> milestone.outcome().apply(saga));
     }
 
-    /// order-service has not published what became of a completed order.
+    /// Sends the outcome of a completed order again, because order-service has not published
+    /// whether the order was paid.
     void republishOutcome() {
         if (state == SagaState.ORDER_COMPLETED) {
             publishOutcome();
@@ -274,7 +279,8 @@ final class Transition {
         compensateNext();
     }
 
-    /// Not the pivot: it has to be compensated before the steps it builds on.
+    /// Returns the pending step if its participant does not reply, or else null. The pivot is never
+    /// returned, because it has to be compensated before the steps that it builds on.
     private @Nullable String unresponsiveStep() {
         return pending != null
                         && pending.attempts() > 1
@@ -291,7 +297,7 @@ final class Transition {
         }
     }
 
-    /// The step was refused or is compensated.
+    /// Marks a step as needing no compensation, because it was refused or is already compensated.
     void stepEnded(String step) {
         startedSteps.remove(step);
     }

@@ -102,7 +102,8 @@ class Advertisements implements StockWatcher, DueRows {
         var since = clock.instant().minus(settings.backForGood());
         var products = availableSince(since, max);
         products.forEach(product -> {
-            // Locks the stock: the product may run out at this moment.
+            // This also locks the stock, so that the product cannot run out while its suspension
+            // ends.
             long version = stocks.nextVersion(product);
             end(product, since).ifPresent(ad -> resumed(ad, version));
         });
@@ -167,7 +168,7 @@ class Advertisements implements StockWatcher, DueRows {
                 .update();
     }
 
-    /// Suspended products that have been available since this moment.
+    /// Returns the suspended products that have been available since this moment or longer.
     private List<ProductId> availableSince(Instant since, int max) {
         return jdbc.sql(
                         """
@@ -185,7 +186,8 @@ class Advertisements implements StockWatcher, DueRows {
 
     /// Ends a suspension, if the product is still available. Lock its stock first.
     ///
-    /// @return what is to be advertised again; empty if that is not wanted any more
+    /// @return the product to advertise again; empty if the suspension did not end, or if the
+    ///   product is no longer to be advertised
     private Optional<Advertised> end(ProductId productId, Instant since) {
         return jdbc.sql(
                         """

@@ -4,7 +4,7 @@ import com.winemall.starter.audit.AuditFacts;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// What the audit of the whole shop compares with orders and sale events.
+/// The facts that the audit of the whole shop compares with orders and sales.
 @Configuration(proxyBeanMethods = false)
 class StockFacts {
 
@@ -29,7 +29,7 @@ class StockFacts {
                 """);
     }
 
-    /// The units that each planned or open sale event has, sold or not.
+    /// The units that each planned or open sale has, sold or not.
     @Bean
     AuditFacts eventUnits() {
         return new AuditFacts(
@@ -47,8 +47,8 @@ class StockFacts {
                 """);
     }
 
-    /// The units that sale events were allotted: free for their orders to draw, held by orders,
-    /// sold, and returned after the event. Units whose hold has run out are free again.
+    /// Breaks the allotment of each sale down into units that are free for its orders, held by
+    /// orders, sold, or returned after the sale. Units whose hold has expired count as free.
     @Bean
     AuditFacts allotments() {
         return new AuditFacts(

@@ -45,7 +45,8 @@ class StockInvariants {
                 """);
     }
 
-    /// Units that orders give back after the event are no longer counted as the event's.
+    /// Units that orders give back after the end of a sale no longer count as the sale's, so a
+    /// returned allotment may add up to less than its quantity.
     @Bean
     Invariant anEventSellsWhatItWasAllotted() {
         return new Invariant(

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What makes a wine another product than one of the same name: its year, and what it comes in.
+/// The vintage and the packaging of a wine, which distinguish products of the same name.
 ///
-/// @param nonVintage whether it is a blend of several years; a wine with neither has no year
-///   entered
-/// @param lwin the trade's number: 7 digits for the wine, 4 for its vintage, 2 for the bottles in
-///   the case, 5 for the millilitres of a bottle. All but the first may be absent, or the case
-///   alone
+/// @param nonVintage whether the wine is a blend of several years. If this is false and there is no
+///   vintage, the year has not been entered
+/// @param lwin the wine trade's identifier: 7 digits for the wine, 4 for its vintage, 2 for the
+///   bottles in the case, and 5 for the millilitres of a bottle. It may end after the wine or after
+///   the vintage, or leave out only the digits for the case
 record Bottling(
         @Nullable Integer vintage,
         boolean nonVintage,
@@ -28,7 +28,7 @@ record Bottling(
     private static final int BOTTLE_DIGITS = 5;
     private static final int ALL_DIGITS = 18;
 
-    /// Stands for the vintage of a wine that has none.
+    /// The number that an LWIN has in place of the year for a non-vintage wine.
     private static final int NO_VINTAGE = 1000;
 
     /// The fields that contradict others.

@@ -15,7 +15,7 @@ final class Compounds {
 
     private Compounds() {}
 
-    /// The terms that [#split] may ask for.
+    /// Returns all terms that [#split] may look up for these words.
     static Set<String> candidates(List<String> words) {
         Set<String> terms = new HashSet<>();
         for (var word : words.stream().filter(Sound::isKorean).toList()) {
@@ -29,7 +29,8 @@ final class Compounds {
         return terms;
     }
 
-    /// What stands between known terms becomes a word, too.
+    /// Splits the Korean words at known terms. The text between two known terms becomes a word of
+    /// its own.
     static List<String> split(List<String> words, Set<String> known) {
         List<String> parts = new ArrayList<>();
         for (var word : words) {

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Deletes a product that was entered by mistake, with its stock and ledger (ADR 50). A command
-/// that waits for the stock's lock meanwhile is answered as for any unknown product.
+/// that is waiting for the stock's lock at that moment gets the reply for an unknown product.
 @Component
 @Transactional
 class DeleteProductHandler {
@@ -32,8 +32,9 @@ class DeleteProductHandler {
     }
 
     public Outcome handle(ProductId id) {
-        // The product before its stock, as every change does. Not "for update" yet: a transaction
-        // that has the stock may need the product for a foreign key.
+        // The product is locked before its stock, as in every other change. The lock is not "for
+        // update" yet, because a transaction that has locked the stock may need the product for a
+        // foreign key.
         if (!finds("select from product where id = :id for no key update", id)) {
             return Outcome.UNKNOWN_PRODUCT;
         }
@@ -61,7 +62,7 @@ class DeleteProductHandler {
             return Outcome.AT_FACTORY;
         }
 
-        // Waits for a photo that is being stored, which does not lock the stock.
+        // This lock waits for a photo upload in progress, which does not lock the stock.
         lock("select from product where id = :id for update", id);
         OWN_TABLES.forEach(table -> delete("delete from " + table + " where product_id = :id", id));
         delete("delete from product where id = :id", id);
@@ -84,7 +85,8 @@ class DeleteProductHandler {
     enum Outcome {
         DELETED,
         UNKNOWN_PRODUCT,
-        /// Also by an order that has ended: its customer still sees the product.
+        /// The product was ordered. Orders that have ended count too, because their customers still
+        /// see the product.
         ORDERED,
         IN_EVENT,
         AT_FACTORY

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A page of a search.
 ///
-/// @param match only if words were searched
+/// @param match how the words matched; absent if the search had no words
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record FoundProducts(List<Product> content, PageOf.Page page, Matches.@Nullable Kind match) {
 

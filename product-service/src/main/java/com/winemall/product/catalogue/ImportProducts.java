@@ -23,12 +23,12 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Changes the products of rows that have an id or are recognised by [KnownWines], and creates the
-/// others. All rows or none.
+/// others. If any row has an error, nothing is imported.
 @Component
 class ImportProducts {
 
-    /// After a change of these, more may have to be ordered or advertised. Other changes need no
-    /// lock of the stock.
+    /// A change of these fields may trigger a reorder or affect an advertisement, so the stock is
+    /// reviewed. Other changes do not need to lock the stock.
     private static final Set<String> STOCK_FIELDS =
             Set.of(
                     "reorderPoint",
@@ -37,7 +37,8 @@ class ImportProducts {
                     "adManagerEmail",
                     "stockManagerEmail");
 
-    /// With the search terms of more rows, the gateway would not wait for the answer.
+    /// For files with more rows than this, a timer writes the search terms later. Writing them at
+    /// once would take longer than the gateway waits for the response.
     private static final int SMALL_FILE_MAX = 100;
 
     private final ProductSheet sheet;
@@ -62,7 +63,7 @@ class ImportProducts {
         this.clock = clock;
     }
 
-    /// @param isDryRun whether to tell only what would happen
+    /// @param isDryRun whether to report what would happen without storing anything
     @Transactional
     public ImportResult handle(List<SheetRow> file, boolean isDryRun) {
         List<InvalidCell> errors = new ArrayList<>(unknownColumns(file));
@@ -86,7 +87,8 @@ class ImportProducts {
         return imported(planned, isDryRun);
     }
 
-    /// The product that each row means; a new id for a new one. Rows with errors are left out.
+    /// Finds the product id for each row, and gives new products a new id. Rows with errors are
+    /// left out.
     private Map<SheetRow, ProductId> identify(List<SheetRow> file, List<InvalidCell> errors) {
         var known = rows.known();
         Map<SheetRow, ProductId> meant = new LinkedHashMap<>();
@@ -149,7 +151,8 @@ class ImportProducts {
             List<InvalidCell> errors,
             List<Planned> planned) {
         Map<String, String> cells = new LinkedHashMap<>(before == null ? Map.of() : before);
-        // A supplier's list has empty cells for what only the merchant knows.
+        // In a row without an id, an empty cell keeps the stored value, because a supplier's list
+        // leaves out what only the merchant knows.
         row.cells()
                 .forEach((column, cell) -> {
                     if (row.hasId() || !cell.isEmpty()) {

@@ -24,7 +24,7 @@ sealed interface ImportResult {
             @Nullable List<ChangedCell> changes) {}
 
     /// @param from absent if the cell was empty
-    /// @param to absent if it is now
+    /// @param to absent if the cell is empty now
     record ChangedCell(String field, @Nullable String from, @Nullable String to) {}
 
     /// @param row as a spreadsheet shows it; the header is row 1

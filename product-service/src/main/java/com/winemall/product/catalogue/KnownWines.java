@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// Recognises the product that a row without an id means: by the merchant's number, else by its
-/// LWIN, else by name, producer and type. The last two need the same vintage, bottle size and pack.
+/// Finds the product for a row without an id: by the merchant's SKU, else by its LWIN, else by
+/// name, producer and type. A match by LWIN or by name also needs the same vintage, bottle size and
+/// pack size.
 final class KnownWines {
 
     private static final int LWIN_OF_THE_WINE = 7;
@@ -55,7 +56,7 @@ final class KnownWines {
         return one.isEmpty() || other.isEmpty() || one.equals(other);
     }
 
-    /// The most reliable first.
+    /// Returns the lookup keys of a row, with the most reliable key first.
     private static List<List<String>> keys(Map<String, String> cells) {
         var bottling =
                 String.join(
@@ -72,7 +73,7 @@ final class KnownWines {
                 .toList();
     }
 
-    /// A spreadsheet drops the first zeros of a number.
+    /// Returns the SKU without leading zeros if it is a number, because spreadsheets drop them.
     static String sku(Map<String, String> cells) {
         return cell(cells, "sku").replaceFirst("^0+(?=\\d+$)", "");
     }
@@ -99,7 +100,8 @@ final class KnownWines {
 
     private record Known(ProductId id, String sku, String lwin, String type) {
 
-        /// These tell wines of the same name apart, such as a red and a white Sancerre.
+        /// Compares SKU, LWIN and type where both sides have them. They tell wines of the same name
+        /// apart, such as a red and a white Sancerre.
         boolean agreesWith(Map<String, String> cells) {
             return agree(sku, KnownWines.sku(cells))
                     && agree(lwin, KnownWines.lwin(cells))

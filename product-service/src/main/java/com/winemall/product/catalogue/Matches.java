@@ -11,7 +11,7 @@ record Matches(List<UUID> ids, Kind kind) {
     enum Kind {
         /// Every word was found, perhaps in another Korean spelling.
         EXACT,
-        /// Every word was found, some only with a slip.
+        /// Every word was found, but some only by allowing for a typo.
         NEAR,
         /// Only some words were found.
         PARTIAL

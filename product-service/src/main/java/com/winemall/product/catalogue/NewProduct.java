@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param bottleMl if absent, 750
 /// @param packSize bottles that are sold together; if absent, 1
 /// @param price of what is sold: a bottle or a pack
-/// @param initialStock units on hand, bottles or packs, as in all that follows
+/// @param initialStock units on hand. Here and in the next two fields, a unit is what is sold: a
+///   bottle or a pack
 /// @param reorderPoint at this many available units, or fewer, more are ordered
 /// @param reorderQuantity units ordered at a time; if absent, none are
 /// @param nameKo the name as Korean customers read it

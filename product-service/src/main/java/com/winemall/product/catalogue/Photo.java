@@ -20,13 +20,13 @@ import org.springframework.http.MediaType;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record Photo(String type, byte[] content) {
 
-    /// A decoded pixel takes up to 8 bytes: 32 MB of memory for a photo. The pages show at most 704
-    /// pixels in height, or twice as many on a fine screen.
+    /// A decoded pixel takes up to 8 bytes, so a photo of this size needs 32 MB of memory. The
+    /// pages show photos at most 704 pixels high, or twice that on a high-density screen.
     private static final int PIXELS_MAX = 4_000_000;
 
     private static final float JPEG_QUALITY = 0.9F;
 
-    /// Encodes the photo again, which leaves out the metadata: a camera also stores where it was.
+    /// Re-encodes the photo to strip its metadata, which may include the camera's location.
     ///
     /// @throws ProblemException `UNREADABLE_PHOTO`
     static Photo of(byte[] file) {
@@ -52,7 +52,7 @@ record Photo(String type, byte[] content) {
         if (!type.equals(MediaType.IMAGE_JPEG_VALUE) && !type.equals(MediaType.IMAGE_PNG_VALUE)) {
             throw unreadable("Send a JPEG or PNG file");
         }
-        // Known from the header, before memory is taken for the pixels.
+        // The size is read from the header, before any memory is allocated for the pixels.
         if ((long) reader.getWidth(0) * reader.getHeight(0) > PIXELS_MAX) {
             throw unreadable("A photo may have at most " + PIXELS_MAX + " pixels");
         }

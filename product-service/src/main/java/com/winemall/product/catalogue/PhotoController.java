@@ -26,8 +26,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/products/{id}/photo")
 class PhotoController {
 
-    /// Another photo has another address. Not for shared caches: where the adult check guards the
-    /// catalogue, they would show it to minors.
+    /// A photo can be cached forever, because a new photo gets a new URL. Shared caches must not
+    /// store it: where the adult check guards the catalogue, they would show it to minors.
     private static final CacheControl FOREVER =
             CacheControl.maxAge(Duration.ofDays(365)).cachePrivate().immutable();
 

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 /// One way to look up a typed word.
 ///
 /// @param text what is compared, as [Comparison] says
-/// @param points for a product that is found so; the term's weight is added
+/// @param points for a product that this probe finds; the term's weight is added
 record Probe(Comparison comparison, String text, Closeness closeness, int points) {
 
     enum Comparison {
-        /// With `search_term`.
+        /// The text equals a term in `search_term`.
         EQUAL,
         PREFIX,
         /// A term that is one or two edits away; see [#slipsMax].
@@ -23,7 +23,7 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         DESCRIPTION
     }
 
-    /// A search answers only with the closest products that there are.
+    /// How closely a product matches. A search returns only the products with the closest match.
     enum Closeness {
         AS_TYPED(0),
         BEGINS_ALIKE(1),
@@ -43,7 +43,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
 
     private static final int PREFIX_MIN = 2;
 
-    /// Many words begin with a shorter sound. 카베 is long enough to mean 까베르네, beside 마카베오.
+    /// From this length on, a sound prefix counts as a match as typed. Shorter sounds begin too
+    /// many words. 카베 is long enough to find 까베르네 as well as 마카베오.
     private static final int TELLING_FROM = 4;
 
     private static final int ONE_SLIP_FROM = 4;
@@ -56,7 +57,7 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         return new Probe(Comparison.INSIDE, word, Closeness.AS_TYPED, 10);
     }
 
-    /// For a word that may be a part of a name, or unfinished.
+    /// Returns the probes for a word that may be a part of a name, or not yet fully typed.
     ///
     /// @param word folded
     static List<Probe> ofPart(String word) {
@@ -74,7 +75,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         return probes;
     }
 
-    /// For a whole word. A number is never taken for another one.
+    /// Returns the probes for a whole word. A word with a digit must match exactly, so that one
+    /// number is never mistaken for another.
     static List<Probe> ofWhole(String word, boolean withSlips) {
         List<Probe> probes = new ArrayList<>();
         probes.add(new Probe(Comparison.EQUAL, word, Closeness.AS_TYPED, 60));
@@ -105,7 +107,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         return text.length() >= TWO_SLIPS_FROM ? 2 : 1;
     }
 
-    /// Two swapped letters are one slip, but two edits for `levenshtein`.
+    /// Returns the word with each pair of neighbouring letters swapped. A swap is one typo, but
+    /// `levenshtein` counts it as two edits.
     private static List<String> swapped(String word) {
         if (word.length() >= TWO_SLIPS_FROM
                 || word.chars().anyMatch(c -> Character.isSurrogate((char) c))) {
@@ -120,7 +123,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
                 .toList();
     }
 
-    /// How an unfinished Korean word may begin. On the way to 까베, a keyboard shows 깝.
+    /// Returns the sounds with which an unfinished Korean word may begin. Its last consonant may
+    /// belong to the next syllable: while 까베 is being typed, the keyboard shows 깝.
     static List<String> soundsBegun(String word) {
         return Stream.of(word, withNextSyllableBegun(word))
                 .map(Sound::of)

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param sku the merchant's own number
 /// @param abv alcohol by volume, in percent
 /// @param price of what is sold: a bottle or a pack
-/// @param priceBefore if the price was cut lately, the lowest that it had in the weeks before; see
-///   [ProductQueries.PriceSettings]
+/// @param priceBefore if the price was cut recently, the lowest price in the weeks before the cut;
+///   see [ProductQueries.PriceSettings]
 /// @param available units that a new order can have now
 /// @param forSale whether new orders are taken
 /// @param advertised false while its advertisement is suspended

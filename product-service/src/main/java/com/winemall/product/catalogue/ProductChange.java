@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Changed fields of a product; absent fields stay as they are. A new price applies to new
 /// reservations only.
 ///
-/// @param vintage a year also ends `nonVintage`
+/// @param vintage setting a year also sets `nonVintage` to false
 /// @param nonVintage true also empties `vintage`
 /// @param forSale false to refuse new orders
 @SuppressWarnings("NullableOptional") // Null if the field is absent; see Patch.
@@ -64,7 +64,7 @@ record ProductChange(
 
     static final String NOT_BLANK = "[\\s\\S]*\\S[\\s\\S]*";
 
-    /// Changes a product to what is entered; its stock stays.
+    /// Returns the change that gives a product all of these values. Its stock is not affected.
     static ProductChange to(NewProduct product) {
         var bottling = product.bottling();
         return new ProductChange(

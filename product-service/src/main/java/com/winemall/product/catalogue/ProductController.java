@@ -166,7 +166,7 @@ class ProductController {
     }
 
     /// @param openOrders only for a product that was taken off sale: its orders that are unpaid,
-    ///   queued, or paid and not sent yet, at most the oldest thousand. They go on
+    ///   queued, or paid and not sent yet, at most the oldest thousand. They are not cancelled
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record ChangedProduct(@JsonUnwrapped Product product, @Nullable List<OrderId> openOrders) {}
 }

@@ -36,7 +36,7 @@ class ProductFileController {
         this.idempotency = idempotency;
     }
 
-    /// For staff: it has the managers' addresses.
+    /// Only staff can download the file, because it contains the managers' email addresses.
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> download(Caller caller) {
         if (!caller.isStaff()) {
@@ -45,7 +45,8 @@ class ProductFileController {
         return CsvWriter.download("wines.csv", sheet::write);
     }
 
-    /// @param dryRun whether to tell only what would happen; nothing is stored under the key, then
+    /// @param dryRun whether to only report what would happen. A dry run stores nothing, not even
+    ///   its idempotency key
     @Operation(summary = "Import a file of wines")
     @PostMapping(path = "/imports", consumes = "text/csv")
     @TakesIdempotencyKey
@@ -57,7 +58,7 @@ class ProductFileController {
             HttpServletRequest request,
             @RequestParam(defaultValue = "false") boolean dryRun,
             @RequestBody byte[] file) {
-        // A misspelt dryRun would store the file.
+        // Unknown parameters are refused, because a misspelt dryRun would really import the file.
         KnownParameters.require(request, "dryRun");
         return dryRun
                 ? imported(file, true)

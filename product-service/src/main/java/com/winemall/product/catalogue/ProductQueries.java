@@ -31,11 +31,12 @@ import org.springframework.stereotype.Repository;
 class ProductQueries {
 
     /// An expired hold does not count, even before the sweeper has ended it, unless its units
-    /// belong to an open sale event. While orders are queued for a product, new orders can have
-    /// what was free when the queue began.
+    /// belong to an open sale. While orders are queued for a product, new orders can have what was
+    /// free when the queue began.
     ///
-    /// After a cut, a price is compared with the lowest that the product was sold at in the time
-    /// before, in sale events, too: law forbids to compare it with a higher one.
+    /// After a price cut, the former price that is shown is the lowest at which the product was
+    /// sold in the period before the cut, including prices in sales. The law forbids showing a
+    /// higher one.
     private static final String PRODUCTS =
             """
             select p.id, p.name, p.producer, p.type, p.country, p.region, p.grapes, p.vintage,
@@ -81,7 +82,8 @@ class ProductQueries {
                 where cut.at > :now - :comparedWith::interval) former
             """;
 
-    /// The same rule without the number, which is quicker for many products.
+    /// Applies the availability rule of [#PRODUCTS] without counting the units, which is faster for
+    /// many products.
     private static final String IS_AVAILABLE =
             """
             case
@@ -158,7 +160,8 @@ class ProductQueries {
             Paging paging) {
         var filtered =
                 jdbc.sql("select p.id " + matching).params(parameters).query(UUID.class).set();
-        // If `after` is no longer a match, the list starts again, which skips none.
+        // If `after` no longer matches, the list starts from the top, so that no product is
+        // skipped.
         int start = paging.after() == null ? 0 : matches.ids().indexOf(paging.after()) + 1;
         var page =
                 matches.ids().stream()
@@ -252,7 +255,7 @@ class ProductQueries {
         return sql.toString();
     }
 
-    /// As they were entered.
+    /// Returns the countries of all products, spelled as the merchant entered them.
     List<String> countries() {
         return jdbc.sql("select distinct country from product")
                 .query((row, _) -> row.getString("country"))
@@ -317,8 +320,8 @@ class ProductQueries {
                 .toList();
     }
 
-    /// @param comparedWith a lower price is compared with the lowest of this time before the cut,
-    ///   and is no longer called a cut after it: 20 days in Korea, 30 in the EU
+    /// @param comparedWith the period before a price cut whose lowest price is shown as the former
+    ///   price, and also how long after the cut it is shown: 20 days in Korea, 30 in the EU
     @ConfigurationProperties("winemall.prices")
     record PriceSettings(@DefaultValue("20d") Duration comparedWith) {}
 

@@ -57,8 +57,8 @@ class ProductRows {
                 .list();
     }
 
-    /// Reads all products. Waits for other transactions that did so, or two imports of one file
-    /// would both create its wines.
+    /// Reads all products under a lock that lets only one import run at a time. Otherwise two
+    /// imports of the same file would both create its wines.
     @Transactional(propagation = Propagation.MANDATORY)
     public KnownWines known() {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('import of products'))")
@@ -69,7 +69,7 @@ class ProductRows {
         return known;
     }
 
-    /// Unknown ids are left out. The rows stay as they are until the transaction ends.
+    /// Reads these products and locks them until the transaction ends. Unknown ids are left out.
     ///
     /// @return by id
     @Transactional(propagation = Propagation.MANDATORY)

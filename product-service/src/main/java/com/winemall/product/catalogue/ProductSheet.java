@@ -47,7 +47,8 @@ class ProductSheet {
     private static final String LWIN = "lwin";
     private static final int BATCH = 1_000;
 
-    /// Spreadsheets round longer numbers, but not texts with a blank.
+    /// Spreadsheets round numbers with more digits than this. A longer LWIN is therefore written
+    /// with a space, so that it is treated as text.
     private static final int DIGITS_MAX = 15;
 
     private static final CsvMapper CSV = new CsvMapper();
@@ -62,8 +63,8 @@ class ProductSheet {
         this.json = json.rebuild().enable(MapperFeature.ALLOW_COERCION_OF_SCALARS).build();
     }
 
-    /// Writes all products. Read in batches, so that no database connection waits for a slow
-    /// download.
+    /// Writes all products. They are read in batches, so that no database connection waits for a
+    /// slow download.
     void write(OutputStream out) throws IOException {
         var file = new CsvWriter(out, String.join(",", COLUMNS));
         var batch = products.next(null, BATCH);
@@ -154,8 +155,8 @@ class ProductSheet {
 
     /// Makes a product of the cells, and checks it like a new one.
     ///
-    /// @param errors gets what is wrong
-    /// @return null if it cannot be made
+    /// @param errors the list to which invalid cells are added
+    /// @return null if a cell cannot be parsed
     @Nullable NewProduct product(int row, Map<String, String> cells, List<InvalidCell> errors) {
         var fields = json.createObjectNode();
         cells.forEach((column, cell) -> {

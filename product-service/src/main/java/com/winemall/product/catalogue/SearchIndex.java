@@ -16,13 +16,14 @@ import org.springframework.stereotype.Repository;
 @Repository
 class SearchIndex {
 
-    /// Further words have to occur as typed, which bounds the work for one request.
+    /// Only this many words are matched loosely. Further words have to occur exactly as typed,
+    /// which limits the work for one request.
     private static final int FORGIVEN_WORDS_MAX = 8;
 
-    /// Stands for all words without their blanks: 사시 카이아 is 사시카이아.
+    /// The word index that stands for all words joined without spaces, so that 사시 카이아 finds 사시카이아.
     private static final int ALL_WORDS = -1;
 
-    /// Of the best partial match's points, what others need.
+    /// A partial match needs at least this share of the points of the best partial match.
     private static final double PARTIAL_SHARE_MIN = 0.7;
 
     private final JdbcClient jdbc;
@@ -55,7 +56,7 @@ class SearchIndex {
         return new Matches(some, some.isEmpty() ? Matches.Kind.EXACT : Matches.Kind.PARTIAL);
     }
 
-    /// Those of the terms that some product has.
+    /// Returns those of the given terms that at least one product has.
     Set<String> known(Collection<String> terms) {
         if (terms.isEmpty()) {
             return Set.of();
@@ -110,8 +111,8 @@ class SearchIndex {
                 .toList();
     }
 
-    /// In the order of the products' names. Rarity counts only where words are left out: then 마고
-    /// says more than 샤또.
+    /// Returns the matching products, ordered by name. Points by rarity are used only for partial
+    /// matches, in which a rare word such as 마고 should count for more than a common one such as 샤또.
     private List<Hit> hits(Lookups lookups, int wordsMin) {
         return jdbc.sql(
                         """
@@ -153,7 +154,8 @@ class SearchIndex {
     /// @param closeness a [Closeness#distance]: that of the word that matches worst
     private record Hit(UUID id, int closeness, int points, double pointsByRarity) {}
 
-    /// A `select` for each probe, so that each is planned with its index.
+    /// Builds a separate `select` for each probe, so that PostgreSQL can use the right index for
+    /// each.
     private static final class Lookups {
 
         private final List<String> selects = new ArrayList<>();

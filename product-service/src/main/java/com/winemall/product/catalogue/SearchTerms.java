@@ -13,7 +13,8 @@ final class SearchTerms {
     static final int MAIN_GRAPE_OR_REGION = 2;
     static final int OTHER = 0;
 
-    /// PostgreSQL's `levenshtein` takes 255 characters, and an index 2,700 bytes.
+    /// Longer terms are not stored. PostgreSQL's `levenshtein` accepts at most 255 characters, and
+    /// an index entry at most 2,700 bytes.
     static final int LENGTH_MAX = 100;
 
     /// Neighbouring words are also stored without blanks: 돔페리뇽 for 돔 페리뇽.

@@ -32,7 +32,8 @@ final class SearchText {
                     "ß", "ss", "œ", "oe", "æ", "ae", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ",
                     "th", "ı", "i");
 
-    /// Keyboards join two consonants that follow each other.
+    /// Korean keyboards join two consecutive consonants into one letter. This map splits them
+    /// again.
     private static final Map<String, String> JOINED_CONSONANTS =
             Map.ofEntries(
                     Map.entry("ㄳ", "ㄱㅅ"),
@@ -66,7 +67,8 @@ final class SearchText {
         return text.chars().anyMatch(Character::isDigit);
     }
 
-    /// The folded text; German words also with `ae` for `ä`.
+    /// Returns the folded text and, if it has umlauts, a second spelling with `ae` for `ä` and so
+    /// on.
     static List<String> spellings(String text) {
         var composed = lower(Normalizer.normalize(text, Normalizer.Form.NFC));
         return Stream.of(folded(text), folded(replaced(composed, UMLAUTS))).distinct().toList();

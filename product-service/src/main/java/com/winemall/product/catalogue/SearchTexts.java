@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Writes what products are found and sorted by. The timer does so for products that a migration or
-/// an earlier version has changed.
+/// Writes the texts and terms by which products are searched and sorted. A timer catches up on
+/// products that a migration, a large import or an earlier version has changed.
 @Component
 class SearchTexts implements DueRows {
 
-    /// When `search_term` is written, which takes some milliseconds for a product. Until then it is
-    /// found only as it is spelled.
+    /// Says when the rows of `search_term` are written, which takes a few milliseconds for each
+    /// product. Until then, a search finds the product only by its exact spelling.
     enum Terms {
         NOW,
         BY_TIMER
@@ -54,7 +54,8 @@ class SearchTexts implements DueRows {
         return Duration.ofSeconds(5);
     }
 
-    /// The rows are locked meanwhile, and each has about a hundred terms.
+    /// The batch is small, because its products stay locked while their terms are written, and each
+    /// has about a hundred terms.
     @Override
     public int batchMax() {
         return 100;
@@ -118,7 +119,8 @@ class SearchTexts implements DueRows {
         }
     }
 
-    /// Writes only what differs: most changes are of the price.
+    /// Writes only the terms that have changed. Usually none have, because most changes only affect
+    /// the price.
     private void writeTerms(Indexed product) {
         var collected = new SearchTerms();
         product.parts().forEach(collected::add);
@@ -203,7 +205,8 @@ class SearchTexts implements DueRows {
             list.names(list.of(entered)).forEach(name -> add(name, weight));
         }
 
-        /// With the other spellings of words such as Château and Brut.
+        /// Adds a text from the label, and the other spellings of common label words in it, such as
+        /// Château and Brut.
         void addLabel(String text, int weight) {
             add(text, weight);
             for (var word : SearchText.words(text)) {

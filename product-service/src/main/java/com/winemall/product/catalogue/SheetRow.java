@@ -19,7 +19,7 @@ record SheetRow(int number, Map<String, String> cells) {
         return !text(ProductSheet.ID).isEmpty();
     }
 
-    /// @return null if there is none, or none that could be one
+    /// @return null if the cell is empty or is not a UUID
     @Nullable ProductId id() {
         var id = text(ProductSheet.ID);
         return UUID_FORMAT.matcher(id).matches() ? new ProductId(UUID.fromString(id)) : null;

@@ -7,11 +7,12 @@ import java.util.regex.Pattern;
 /// A phonetic key: capitals that are the same for the usual ways to write a foreign name, such as
 /// `SATO` for 샤또, 샤토, 사토 and château. Stored with each product; see [SearchText].
 ///
-/// The encoders of PostgreSQL and Commons Codec know no Hangul, and a romanisation keeps apart what
-/// has to be joined here: ㄲ and ㅋ, ㅐ and ㅔ, 샤 and 사, a consonant with and without ㅡ.
+/// The phonetic encoders of PostgreSQL and Commons Codec do not support Hangul. A romanisation
+/// would not do either, because it distinguishes sounds that must be equal here: ㄲ and ㅋ, ㅐ and ㅔ,
+/// 샤 and 사, and a consonant with and without ㅡ.
 final class Sound {
 
-    /// In the order of Unicode's conjoining letters.
+    /// This list and the next two are in the order of Unicode's conjoining Hangul letters.
     private static final List<String> INITIALS = letters("g k n d t l m b p s s - j c c k t p h");
 
     private static final List<String> VOWELS =
@@ -25,7 +26,8 @@ final class Sound {
 
     private static final Pattern KOREAN_VOWEL = Pattern.compile("[\u1161-\u1175]");
 
-    /// Mostly as French is read, into the consonants that Korean has.
+    /// These rules reduce Latin spelling to the consonants that Korean has. They mostly follow
+    /// French pronunciation.
     private static final List<Rule> LATIN =
             List.of(
                     new Rule("e?aux?", "o"),

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What a search field, a filter and a merchant's form offer to choose from.
+/// Lists the choices that the search field, the filters and the merchant's form offer.
 @RestController
 @RequestMapping("/api/products")
 class TermController {

@@ -34,7 +34,8 @@ final class TermList {
 
     private TermList(List<Term> terms) {
         this.terms = terms;
-        // Own names first: Syrah is another name of Shiraz, but has an entry of its own.
+        // Main names are added before alternative ones, so that they win. For example, Syrah is
+        // another name of Shiraz, but also has an entry of its own.
         terms.forEach(term -> List.of(term.en(), term.ko()).forEach(name -> add(name, term)));
         terms.forEach(term -> term.others().forEach(name -> add(name, term)));
     }
@@ -43,7 +44,7 @@ final class TermList {
         byName.putIfAbsent(key(name), term);
     }
 
-    /// Korean names count as pronounced: 카베르네 is 까베르네.
+    /// Korean names are keyed by their sound, so that 카베르네 and 까베르네 are the same name.
     private static String key(String name) {
         var joined = SearchText.joined(name);
         return Sound.isKorean(joined) ? Sound.of(joined) : joined;
@@ -53,7 +54,8 @@ final class TermList {
         return terms;
     }
 
-    /// A name that is not listed stands for itself in both languages.
+    /// Returns the term with this name. A name that is not listed is used unchanged in both
+    /// languages.
     Term of(String name) {
         var term = find(name);
         return term == null ? Term.unlisted(name) : term;
@@ -68,7 +70,7 @@ final class TermList {
         return byName.getOrDefault(key(name), byCode.get(name.toUpperCase(Locale.ROOT)));
     }
 
-    /// The terms with a name that begins so, shorter names first.
+    /// Returns the terms that have a name with this prefix, shorter names first.
     ///
     /// @param begun folded, without blanks
     List<Term> beginningWith(String begun) {
@@ -107,7 +109,8 @@ final class TermList {
             countries.put(code, new Term(term.en(), term.ko(), List.copyOf(others)));
         }
         var list = new TermList(List.copyOf(countries.values()));
-        // Codes are understood, but not searched: "de" and "it" are words, too.
+        // Country codes are accepted as input, but are not search terms, because "de" and "it" are
+        // also ordinary words.
         countries.forEach((code, term) -> {
             list.byCode.put(code, term);
             list.byCode.put(Locale.of("", code).getISO3Country(), term);

@@ -38,7 +38,8 @@ class CountDeliveryHandler {
         var counted = replenishments.count(delivery, now.minus(LATE_DELIVERY_MAX), now);
         switch (counted) {
             case COUNTED ->
-                    // The ledger has other receipts, too.
+                    // The prefix keeps the factory's ids apart from the references of other
+                    // receipts.
                     receiving.handle(
                             delivery.productId(),
                             delivery.quantity(),

@@ -26,20 +26,21 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.validation.annotation.Validated;
 
-/// Requests more of each product that runs low, unless a request for it is under way. Orders it
-/// from the factory, until that takes the order or the last retry has failed.
+/// Opens a request for each product that runs low, unless one is already under way. It then calls
+/// the factory until the factory accepts the order or the last retry has failed.
 @Component
 class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
 
-    /// The consumer that a dead letter of a failed request belongs to: it opens the request again.
+    /// The consumer named in the dead letter of a failed request. When the letter is redriven, this
+    /// consumer opens the request again.
     static final String CONSUMER = "factory";
 
     private static final Logger log = LoggerFactory.getLogger(FactoryCalls.class);
 
-    /// The factory is an old system, which more calls at once only make slower.
+    /// The factory is an old system, and more concurrent calls would only slow it down.
     private static final int CALLS_MAX = 3;
 
-    /// Longer than the time limit of a call and its connection.
+    /// The lease must be longer than the connect timeout and the time limit of a call together.
     private static final Duration LEASE = Duration.ofSeconds(30);
 
     private static final Duration PAUSE_WHEN_NOT_CALLED = Duration.ofSeconds(3);
@@ -73,7 +74,8 @@ class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
         this.clock = clock;
     }
 
-    /// A poll that is delivered again finds the request that it has opened.
+    /// Opens requests for the batch's shortfalls. If a poll is delivered again, its request already
+    /// exists and no second one is opened.
     @Override
     public void changed(StockBatch batch) {
         var shortfalls = batch.shortfalls();
@@ -128,11 +130,12 @@ class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
                 .log("factory call failed");
     }
 
-    /// The stock manager gets a mail, and an operator a dead letter, with which the request can be
-    /// opened again.
+    /// Marks the request as failed. The stock manager gets a mail, and operators get a dead letter
+    /// with which they can open the request again.
     private void fail(Replenishment request, String reason) {
         transaction.executeWithoutResult(_ -> {
-            // The stock is locked before the request, as it is where a delivery is counted.
+            // The stock is locked before the request, in the same order as when a delivery is
+            // counted.
             long version = stocks.nextVersion(request.productId());
             var now = clock.instant();
             replenishments
@@ -181,10 +184,10 @@ class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
                 .addKeyValue("attempt", request.attempts() + 1);
     }
 
-    /// @param retryDelays before each further call for a request; when the last one fails, so has
-    ///   the request
-    /// @param restAfterFailure how long demand opens no other request for a product whose request
-    ///   failed: the factory would fail again, and the stock manager get another mail
+    /// @param retryDelays the wait before each retry. If the last retry fails, the request has
+    ///   failed
+    /// @param restAfterFailure how long after a failed request no new one is opened for the
+    ///   product. The factory would fail again, and the stock manager would get another mail
     @Validated
     @ConfigurationProperties("winemall.replenishment")
     record ReplenishmentSettings(

@@ -8,7 +8,7 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 /// Opens a failed request again when an operator redrives its dead letter. Version 1 also sends new
-/// requests this way; their rows are due by themselves.
+/// requests to this topic. Those need no action here, because their rows become due anyway.
 @Component
 class ReplenishmentListener extends BatchListener<RequestReplenishment> {
 

@@ -43,8 +43,8 @@ class Replenishments {
         this.ids = ids;
     }
 
-    /// Opens requests, leased to the caller, but for products that have one under way or one that
-    /// failed recently.
+    /// Opens requests and leases them to the caller. A product is skipped if it has a request under
+    /// way or one that failed recently.
     ///
     /// @param failedSince a failure after this counts as recent
     /// @return those that were opened
@@ -141,7 +141,7 @@ class Replenishments {
                 .update();
     }
 
-    /// @return what its stock manager has to know; empty if the request was not OPEN
+    /// @return the details for the mail to the stock manager; empty if the request was not OPEN
     Optional<Failure> fail(ReplenishmentId id, String error, Instant now) {
         return jdbc.sql(
                         """
@@ -188,7 +188,8 @@ class Replenishments {
                 .update();
     }
 
-    /// Counts a delivery, once for its id, towards the request of its product that waits for it.
+    /// Counts a delivery towards the request that is waiting for its product. Each delivery id is
+    /// counted only once.
     ///
     /// @param failedSince a request that failed after this may have reached the factory all the
     ///   same

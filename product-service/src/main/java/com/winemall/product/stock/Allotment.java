@@ -8,7 +8,7 @@ import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 
-/// The result of a sale event's request for units. An event has at most one allotment; a refused
+/// The result of a sale's request for units. A sale has at most one allotment, but a refused
 /// request may be followed by another.
 ///
 /// @param commandId the `AllotStock` it answers, or the `ReturnAllotment` if that came first
@@ -18,8 +18,9 @@ public record Allotment(EventId eventId, CommandId commandId, State state) {
         return new Allotment(eventId, commandId, next);
     }
 
-    /// Repeats the answer to the command that made this allotment, even after the event has ended.
-    /// Another command is told what the event has, or is rejected after its end.
+    /// Builds the reply to a command. The command that made this allotment always gets the same
+    /// reply, even after the sale has ended. Any other command is told how many units the sale has,
+    /// or is rejected if the sale has ended.
     AllotmentReply answer(AllotStock asked) {
         return switch (state) {
             case State.Open(var units, _) -> allotted(asked, units);
@@ -49,29 +50,31 @@ public record Allotment(EventId eventId, CommandId commandId, State state) {
                 asked.commandId(), asked.eventId(), asked.quantity(), available);
     }
 
-    /// @param quantity in all, with those that orders have taken
+    /// @param quantity all units, including those that orders have taken
     /// @param price of one unit in minor units
     public record Units(ProductId productId, int quantity, long price) {}
 
     public sealed interface State {
 
-        /// The event's orders take units from it.
+        /// The sale's orders take units from the allotment.
         ///
-        /// @param rest units that no order has taken. They are held without an expiry: the event
-        ///   returns them when it ends
+        /// @param rest units that no order has taken. They are held without an expiry, because the
+        ///   sale returns them when it ends
         record Open(Units units, int rest) implements State {}
 
-        /// The event has ended.
+        /// The sale has ended.
         ///
         /// @param rest units that went back to the stock
         record Returned(Units units, int rest) implements State {}
 
-        /// There were too few units. Kept, so that the repeated command gets the same answer.
+        /// There were too few units. The refusal is stored, so that a repeated command gets the
+        /// same answer.
         ///
         /// @param available units that a new order could have had at that moment
         record Refused(int requested, int available) implements State {}
 
-        /// The event ended before it requested units. Kept, so that a late request is refused.
+        /// The sale ended before it requested units. This is stored, so that a late request is
+        /// refused.
         record Forgone() implements State {}
     }
 }

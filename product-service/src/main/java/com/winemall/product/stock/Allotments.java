@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The allotments of the events in one batch. They move held units between an event and its orders;
-/// the caller takes them from the stock and returns them.
+/// The allotments of the sales in one batch. This class moves held units between a sale and its
+/// orders. The caller takes them from the stock and returns them to it.
 final class Allotments {
 
     private final Map<Key, Allotment> byCommand = new HashMap<>();
@@ -28,20 +28,20 @@ final class Allotments {
         known.forEach(this::remember);
     }
 
-    /// Returns the allotment that this command made, or else the one that the event has.
+    /// Returns the allotment that this command made, or else the one that the sale has.
     @Nullable Allotment answering(AllotStock command) {
         var made = byCommand.get(new Key(command.eventId(), command.commandId()));
         return made == null ? byEvent.get(command.eventId()) : made;
     }
 
-    /// @param listPrice of one unit, for an event without a price of its own
+    /// @param listPrice of one unit, for a sale without a price of its own
     AllotmentReply allot(AllotStock command, long listPrice) {
         long price = command.price() == null ? listPrice : command.price();
         var units = new Units(command.productId(), command.quantity(), price);
         return put(command, new State.Open(units, command.quantity()));
     }
 
-    /// Raises an open allotment to the command's quantity, at the price that it has.
+    /// Raises an open allotment to the command's quantity. Its price does not change.
     AllotmentReply grow(AllotStock command) {
         var allotment = Objects.requireNonNull(byEvent.get(command.eventId()));
         var open = Objects.requireNonNull(open(command.eventId()));
@@ -52,7 +52,7 @@ final class Allotments {
         return grown.answer(command);
     }
 
-    /// Whether the event has opened or ended.
+    /// Whether the sale has opened or ended.
     boolean has(EventId eventId) {
         return byEvent.containsKey(eventId);
     }
@@ -67,7 +67,7 @@ final class Allotments {
         return allotment.answer(command);
     }
 
-    /// Ends the event's allotment. What its orders give back later goes to the stock.
+    /// Ends the sale's allotment. What its orders give back later goes to the stock.
     AllotmentReturned close(ReturnAllotment command) {
         return new AllotmentReturned(command.commandId(), command.eventId(), closed(command));
     }
@@ -88,27 +88,27 @@ final class Allotments {
         };
     }
 
-    /// Returns the event's allotment while it is open.
+    /// Returns the sale's allotment if it is open, or else null.
     State.@Nullable Open open(EventId eventId) {
         var allotment = byEvent.get(eventId);
         return allotment != null && allotment.state() instanceof State.Open open ? open : null;
     }
 
-    /// Units of this product that an order of the event can have; 0 if the event is unknown, has
+    /// Units of this product that an order of the sale can have; 0 if the sale is unknown, has
     /// ended or sells another product.
     int left(EventId eventId, ProductId productId) {
         var open = open(eventId);
         return open != null && open.units().productId().equals(productId) ? open.rest() : 0;
     }
 
-    /// Moves units from an open event to one of its orders.
+    /// Moves units from an open sale to one of its orders.
     ///
     /// @return the price of one unit in minor units
     long draw(EventId eventId, int quantity) {
         return change(eventId, -quantity).units().price();
     }
 
-    /// Moves units from an order back to its open event.
+    /// Moves units from an order back to its open sale.
     void takeBack(EventId eventId, int quantity) {
         change(eventId, quantity);
     }

@@ -5,13 +5,14 @@ import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 
-/// Units that are set aside for a sale event and not in its allotment yet. They count as held.
+/// Units that are set aside for a sale and not in its allotment yet. They count as held.
 ///
 /// @param commandId the `EarmarkStock` that it answers
-/// @param version of the event's plan
-/// @param wanted 0 once the event has its allotment
-/// @param units more than wanted if more were received for the event
-/// @param behind queued orders up to this sequence came earlier, and get missing units first
+/// @param version of the sale's plan
+/// @param wanted the units that the sale asks for; 0 once it has its allotment
+/// @param units set aside so far; may exceed `wanted` if more were received for the sale
+/// @param behind a sequence in the product's queue. Orders up to it came before the sale, and get
+///   units first
 public record Earmark(
         EventId eventId,
         ProductId productId,
@@ -30,7 +31,7 @@ public record Earmark(
                 eventId, productId, commandId, version, wanted, Math.addExact(units, more), behind);
     }
 
-    /// What is left after these units went to the event's allotment.
+    /// Returns the earmark that is left after these units went to the sale's allotment.
     Earmark allotted(int taken) {
         return new Earmark(eventId, productId, commandId, version, 0, units - taken, behind);
     }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The earmarks of the products in one batch. Those that miss units get them in turn with the
-/// product's queue: first come, first served.
+/// The earmarks of the products in one batch. Earmarks that lack units compete for them with the
+/// orders in the product's queue: first come, first served.
 final class Earmarks {
 
     private final Map<EventId, Earmark> all = new HashMap<>();
@@ -37,13 +37,13 @@ final class Earmarks {
         changed.add(eventId);
     }
 
-    /// Adds units that the caller has taken from the stock. The event is told.
+    /// Adds units that the caller has taken from the stock, and notes that the sale must be told.
     void add(Earmark earmark, int units) {
         put(earmark.plus(units));
         grown.add(earmark.eventId());
     }
 
-    /// Gives free units to the events that miss some and came before the queued order with this
+    /// Gives free units to the sales that lack some and came before the queued order with this
     /// sequence.
     void fill(Stock stock, long before) {
         var missing =
@@ -71,7 +71,7 @@ final class Earmarks {
         return changed.stream().filter(eventId -> !all.containsKey(eventId)).toList();
     }
 
-    /// For the planned events that got units without a command.
+    /// Returns the messages for planned sales that got units outside of a reply to their command.
     List<StockEarmarked> announcements() {
         return changed().stream()
                 .filter(it -> grown.contains(it.eventId()) && it.wanted() > 0)

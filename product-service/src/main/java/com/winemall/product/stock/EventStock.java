@@ -12,9 +12,9 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Moves units between the stock and sale events: to an [Earmark] when the event is planned, from
-/// there to its [Allotment] when it opens, and back when it ends. An event also gets the units of a
-/// product that is off sale.
+/// Moves units between the stock and sales: to an [Earmark] when the sale is planned, from there to
+/// its [Allotment] when it opens, and back when it ends. A sale gets its units even if the product
+/// is off sale.
 final class EventStock {
 
     private final Map<ProductId, Stock> stocks;
@@ -49,7 +49,8 @@ final class EventStock {
         var before = earmarks.of(command.eventId());
         var stock = stocks.get(command.productId());
         if (stock == null) {
-            // The row stays, so that the older command has no effect.
+            // The product is unknown. The earmark is emptied but kept with the new version, so that
+            // an older command that arrives late has no effect.
             if (before != null) {
                 earmarks.put(
                         new Earmark(
@@ -107,7 +108,8 @@ final class EventStock {
         }
         var earmark = earmarks.of(command.eventId());
         if (earmark != null && earmark.productId().equals(command.productId())) {
-            // The command may have overtaken the one that lowered the quantity.
+            // This command may have overtaken the one that lowered the sale's quantity, so surplus
+            // earmarked units are released here.
             int unwanted =
                     command.quantity() < earmark.wanted() ? Math.max(0, earmarked - needed) : 0;
             earmarks.put(earmark.allotted(Math.min(needed, earmarked) + unwanted));
@@ -132,7 +134,8 @@ final class EventStock {
                         reply.commandId(), reply.eventId(), reply.quantity(), unitsOf(transferTo));
     }
 
-    /// The other sale gets the units ahead of the queue, so that they are never for sale in
+    /// Transfers the rest of an allotment to another sale, or releases it if no sale can take it.
+    /// The other sale gets the units ahead of the queue, so that they are never on the shelf in
     /// between.
     private void passOn(ProductId productId, int units, @Nullable EventId transferTo) {
         if (transferTo == null || units == 0 || !sells(transferTo, productId)) {
@@ -151,7 +154,7 @@ final class EventStock {
                 + (earmark == null ? 0 : earmark.units());
     }
 
-    /// Sets free units aside for a planned or open event, ahead of the queue and of other events.
+    /// Sets free units aside for a planned or open sale, ahead of the queue and of other sales.
     void keep(EventId eventId, Stock stock, int units) {
         var earmark = earmarks.of(eventId);
         stock.holdForQueue(units);
@@ -169,7 +172,7 @@ final class EventStock {
                 units);
     }
 
-    /// Whether the event is planned or open, with this product.
+    /// Whether the sale is planned or open, and sells this product.
     boolean sells(EventId eventId, ProductId productId) {
         var earmark = earmarks.of(eventId);
         var open = allotments.open(eventId);

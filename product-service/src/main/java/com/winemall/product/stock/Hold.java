@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of one product's units for one order.
 ///
-/// @param commandId the `ReserveStock` it answers, or the release if that came first
-/// @param customerId absent if the release came first
-/// @param eventId the sale event that the units belong to
+/// @param commandId the `ReserveStock` it answers, or the command that released the order's stock
+///   if that arrived first
+/// @param customerId absent if the releasing command arrived first
+/// @param eventId the sale that the units belong to
 /// @param name of the product when it was reserved; absent if there is no such product
 /// @param unitPrice in minor units, when it was reserved
 /// @param fromQueue whether the order is or was queued for stock
@@ -35,12 +36,13 @@ public record Hold(
         return with(quantity, name, unitPrice, next);
     }
 
-    /// The units that the order keeps, if it gives up a part before it is paid.
+    /// Returns the hold with only these units, for an order that gives up a part before it is paid.
     Hold keeping(int units) {
         return with(units, name, unitPrice, state);
     }
 
-    /// The units of a queued order, at the current price: not that of when it joined the queue.
+    /// Returns the hold of a queued order that gets its units. It has the current price, not the
+    /// price at the time when the order joined the queue.
     Hold served(Stock stock, Instant expiresAt) {
         return with(quantity, stock.name(), stock.price(), new State.Held(expiresAt));
     }
@@ -72,7 +74,8 @@ public record Hold(
         record Waiting(long sequence, int position, Instant waitUntil, Duration holdWhenServed)
                 implements State {}
 
-        /// There were too few units. Kept, so that the repeated command gets the same answer.
+        /// There were too few units. The refusal is stored, so that a repeated command gets the
+        /// same answer.
         ///
         /// @param available units that a new order could have had at that moment
         record Refused(CancelReason reason, int available) implements State {}
@@ -81,10 +84,11 @@ public record Hold(
         ///
         /// @param heldUntil when the hold would have expired
         /// @param givenBack units that the order gave up and that are for sale again
-        /// @param writtenOff units that it gave up and that are not
+        /// @param writtenOff units that the order gave up and that cannot be sold again
         record Committed(Instant heldUntil, int givenBack, int writtenOff) implements State {
 
-            /// Compares levels instead of adding, so that a repeated or late command has no effect.
+            /// Applies a reduction. It takes the maximum of the totals instead of adding
+            /// differences, so that a repeated or late command has no effect.
             Committed reduced(int sold, ReducedLine left) {
                 return new Committed(
                         heldUntil,
@@ -93,8 +97,8 @@ public record Hold(
             }
         }
 
-        /// The order has ended. Kept, so that a reservation that arrives after its release is
-        /// refused.
+        /// The order has ended. The hold is kept, so that a `ReserveStock` that arrives after the
+        /// `ReleaseStock` is refused.
         record Released() implements State {}
 
         /// The hold expired and the units are for sale again.
@@ -102,7 +106,7 @@ public record Hold(
 
         /// The order was paid, then ended, and the units came back.
         ///
-        /// @param writtenOff units that did not
+        /// @param writtenOff units that did not come back
         record Returned(int writtenOff) implements State {}
     }
 }

@@ -9,7 +9,7 @@ public final class ProductEvents {
 
     private ProductEvents() {}
 
-    /// The message id follows from the event, so that consumers recognise a repeated one.
+    /// Derives the message id from the event, so that consumers can recognise a duplicate.
     public static Outgoing outgoing(ProductEvent event) {
         var id = event.productId() + "/" + Topic.nameOf(event.getClass()) + "/" + event.version();
         return Outgoing.to(Topics.PRODUCT_EVENTS, id, event);

@@ -29,9 +29,9 @@ public class ReceiveStockHandler {
                 .orElse(Outcome.UNKNOWN_PRODUCT);
     }
 
-    /// The units go to a sale event, ahead of the queue.
+    /// Gives the received units to a sale, ahead of the queue.
     ///
-    /// @return empty if the event is not planned or open with this product
+    /// @return empty if the sale is not planned or open with this product
     public Optional<Outcome> handleFor(
             EventId eventId, ProductId productId, int quantity, String reference) {
         return changes.change(

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Gives free units to queued orders and to planned sale events, first come, first served.
+/// Gives free units to queued orders and to planned sales, first come, first served.
 final class ReservationQueue {
 
     private final Instant now;
@@ -43,7 +43,8 @@ final class ReservationQueue {
             holds.put(next);
             announcements.add(ReservationReplies.ofQueued(next));
         }
-        // Queued orders that are not loaded may have come first.
+        // The other sales get units only when the queue is empty, because queued orders that are
+        // not loaded may have come before them.
         if (stock.waiting() == 0) {
             earmarks.fill(stock, Long.MAX_VALUE);
         }

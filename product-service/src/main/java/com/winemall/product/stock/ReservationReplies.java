@@ -16,8 +16,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/// What the saga is told about a reservation. It follows from the holds, so a repeated command gets
-/// the same reply.
+/// Builds the reply to a reservation. It is derived from the holds alone, so a repeated command
+/// gets the same reply.
 final class ReservationReplies {
 
     private ReservationReplies() {}
@@ -44,7 +44,8 @@ final class ReservationReplies {
                                         hold.productId(), hold.name(), hold.quantity(), available));
                     }
                 }
-                // Released before or after it was reserved: the order has ended.
+                // The order has ended. Its stock was released either before or after the
+                // reservation.
                 case State.Released _, State.Returned _ -> reason = CancelReason.OVERDUE;
             }
         }

@@ -10,7 +10,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Gives an order the units of all its lines, or of none: from the stock, or from its sale event.
+/// Gives an order the units of all its lines, or of none. They come from the stock, or from the
+/// allotment of the order's sale.
 final class Reservations {
 
     private final Instant now;
@@ -49,11 +50,11 @@ final class Reservations {
         if (tooLow.isEmpty()) {
             holdAll(command, wanted);
         } else if (command.eventId() != null) {
-            // The event's allotment is too small, not the stock; and events have queues of their
-            // own.
+            // Only the sale's allotment is too small, so nothing is reordered. The order does not
+            // join the product's queue, because sales have queues of their own.
             refuse(command, wanted, CancelReason.STOCK_OUT);
         } else if (command.whenOutOfStock() == WhenOutOfStock.RESERVE && wanted.size() == 1) {
-            // While units are for sale, a reservation alone is no reason to order more.
+            // An order that joins the queue triggers a reorder only if no units are left for sale.
             tooLow.stream().filter(stock -> stock.available() == 0).forEach(Stock::markShort);
             joinQueue(command, wanted);
         } else {
@@ -62,8 +63,9 @@ final class Reservations {
         }
     }
 
-    /// A product that is off sale is still sold by a sale event, and for the wishes that staff
-    /// grant afterwards: only these have an agreed price.
+    /// A product that is off sale can still be ordered in a sale, and for wishes that staff grant
+    /// afterwards. Such wishes are recognised by their agreed price, which other orders do not
+    /// have.
     private boolean isForSale(ReserveStock command, ProductId productId) {
         var stock = stocks.get(productId);
         return stock != null
@@ -93,7 +95,7 @@ final class Reservations {
                 .orElse(stock.price());
     }
 
-    /// Units that this order can have from the stock or from its event.
+    /// Units that this order can have from the stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
         return command.eventId() == null
                 ? stock(productId).unclaimed()

@@ -13,8 +13,8 @@ import com.winemall.product.stock.Hold.State;
 import java.util.List;
 import java.util.Map;
 
-/// Takes back the units of orders that shrink or end. They go to the sale event they came from
-/// while it is open, else to the stock.
+/// Takes back the units of orders that shrink or end. They go to the sale that they came from while
+/// it is open, and otherwise to the stock.
 final class Returns {
 
     private final Map<ProductId, Stock> stocks;
@@ -58,7 +58,8 @@ final class Returns {
         return new StockReduced(command.commandId(), command.orderId(), command.orderVersion());
     }
 
-    /// The units go to the stock even if they are from a sale event: it has sold them.
+    /// Takes back units of a paid order. They go to the stock even if they came from a sale,
+    /// because the sale counts them as sold.
     private void takeBack(
             ReduceStock command, Hold hold, State.Committed before, State.Committed after) {
         holds.put(hold.to(after));
@@ -141,7 +142,7 @@ final class Returns {
                 holds.put(hold.to(new State.Released()));
                 queue.serve(stock);
             }
-            // Ended before: there is nothing to give back.
+            // These holds have already ended, so there is nothing to give back.
             case State.Refused _,
                     State.Committed _,
                     State.Released _,
@@ -150,7 +151,7 @@ final class Returns {
         }
     }
 
-    /// Returns units to the event they came from, or else to the stock.
+    /// Returns units to the sale that they came from if it is open, or else to the stock.
     void giveBack(Hold hold, int units) {
         if (hold.eventId() != null && allotments.open(hold.eventId()) != null) {
             allotments.takeBack(hold.eventId(), units);

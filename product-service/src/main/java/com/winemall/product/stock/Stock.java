@@ -33,7 +33,7 @@ public final class Stock {
     private boolean isShort;
     private boolean reviewed;
 
-    /// @param waiting orders in the queue; only the first of them may be loaded
+    /// @param waiting all orders in the queue, of which perhaps only the first few are loaded
     /// @param openUnits units that were free when the queue began and are still for sale
     /// @param forSale whether new orders are taken
     /// @param lastSequence of the order that joined the queue last
@@ -70,13 +70,13 @@ public final class Stock {
         queue.addAll(head);
     }
 
-    /// Units that a new order can have. Units that were free when the queue began stay for sale;
-    /// those that come later are kept for its first order until there are enough.
+    /// Units that a new order can have. Units that were free when the queue began stay for sale.
+    /// Units that arrive later are kept for the first order in the queue until it has enough.
     public int available() {
         return forSale ? unclaimed() : 0;
     }
 
-    /// The same, whether or not the product is for sale.
+    /// Like [#available], but ignores whether the product is for sale.
     int unclaimed() {
         return waiting > 0 ? Math.min(openUnits, free()) : free();
     }
@@ -101,18 +101,19 @@ public final class Stock {
         return availableBefore > 0 && available() == 0;
     }
 
-    /// Whether the product has just run out, or was reviewed while there is none.
+    /// Whether the product has just run out, or was reviewed while no units are available.
     boolean isSoldOut() {
         return isDepleted() || (reviewed && available() == 0);
     }
 
-    /// Of the product's last event, including the one that follows from this transaction.
+    /// The version of the product's last event, including the event that this transaction causes.
     public long version() {
         return isReplenished() || isDepleted() ? versionBefore + 1 : versionBefore;
     }
 
-    /// What to order from the factory: if a reservation was refused, if the last unit was sold
-    /// while orders are queued, or if the units have changed and are at or below the reorder point.
+    /// Returns what to order from the factory. More is ordered if a reservation was refused, if the
+    /// last unit was sold while orders are queued, or if the units have changed and are at or below
+    /// the reorder point.
     Optional<Shortfall> shortfall() {
         if (reorder == null || !forSale) {
             return Optional.empty();
@@ -124,12 +125,13 @@ public final class Stock {
                 : Optional.empty();
     }
 
-    /// A reservation wanted more units than there are.
+    /// Notes that a reservation wanted more units than there are.
     void markShort() {
         isShort = true;
     }
 
-    /// The product is new or was changed.
+    /// Notes that the product is new or was changed, so that reorders and advertisements are
+    /// checked.
     void review() {
         reviewed = true;
         isShort |= waiting > 0 && available() == 0;
@@ -185,9 +187,10 @@ public final class Stock {
         unitsChanged();
     }
 
-    /// Units were found, or written off if the quantity is negative. Held units cannot be.
+    /// Adds units that were found, or writes units off if the quantity is negative. Held units
+    /// cannot be written off.
     ///
-    /// @return whether so many are free
+    /// @return false if too few units are free to be written off
     boolean correct(int quantity) {
         if (free() + quantity < 0) {
             return false;
@@ -203,7 +206,7 @@ public final class Stock {
         changed = true;
     }
 
-    /// Sold units came back. They stay held until the caller gives them to an event or the stock.
+    /// Takes sold units back. They stay held until the caller gives them to a sale or the stock.
     void takeBack(int quantity) {
         onHand += quantity;
         held += quantity;

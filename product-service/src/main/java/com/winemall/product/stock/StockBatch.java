@@ -35,12 +35,12 @@ import java.util.TreeMap;
 /// The stock that one transaction works on: loaded and locked together, changed by the commands of
 /// a poll, and stored together. A hundred orders for one product thus cost one update of its stock.
 ///
-/// A command may be delivered twice, and an undo before the command it undoes. A repeated command
-/// finds the holds it made and gets the same answer; an undo without a hold leaves a tombstone that
-/// refuses the late command.
+/// A command may be delivered twice, and a compensation may arrive before the command that it
+/// undoes. A repeated command finds the holds it made and gets the same answer. A compensation that
+/// finds no hold leaves a tombstone, which refuses the late command.
 ///
-/// Returned units go to the sale event they came from while it is open, then to the product's queue
-/// and to planned events that miss some, then to general sale.
+/// Returned units go to the sale that they came from while it is open. Otherwise they go to the
+/// product's queue and to planned sales that lack units, and the rest goes back on the shelf.
 public final class StockBatch {
 
     private final Instant now;
@@ -56,7 +56,7 @@ public final class StockBatch {
 
     /// @param now the time of all changes
     /// @param stocks locked by the caller
-    /// @param allotments of the events of this batch and of its holds
+    /// @param allotments of the sales of this batch and of its holds
     /// @param earmarks of these products
     /// @param holds of the orders of this batch
     /// @param expired holds that have just ended and whose units come back
@@ -99,9 +99,9 @@ public final class StockBatch {
         };
     }
 
-    /// Holds an order's units for longer while no order is queued for one of its products. The
-    /// repeated command finds the hold extended, and gets the same answer. A hold that lasts longer
-    /// anyway is not shortened, and gives no right to more time.
+    /// Extends an order's hold, unless other orders are queued for one of its products. A repeated
+    /// command finds the hold already extended, and gets the same answer. A hold that already lasts
+    /// longer than requested is not shortened, but its request is refused too if there is a queue.
     public ExtensionReply handle(ExtendHold command) {
         var lines = holds.notReleased(command.orderId());
         if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command.until()))) {
@@ -136,11 +136,10 @@ public final class StockBatch {
         queue.serve(stock);
     }
 
-    /// Adds received units that are meant for a sale event.
+    /// Adds received units that are meant for a sale.
     ///
     /// @param reference of the receipt, which the caller knows to be new
-    /// @return false if the event is not planned or open with this product; nothing has changed
-    ///   then
+    /// @return false if the sale is not planned or open with this product; nothing has changed then
     public boolean receiveFor(
             EventId eventId, ProductId productId, int quantity, String reference) {
         if (!eventStock.sells(eventId, productId)) {
@@ -173,7 +172,8 @@ public final class StockBatch {
         stock(productId).setForSale(forSale);
     }
 
-    /// The product is new or was changed.
+    /// Notes that the product is new or was changed, so that reorders and advertisements are
+    /// checked.
     public void review(ProductId productId) {
         stock(productId).review();
     }
@@ -234,7 +234,7 @@ public final class StockBatch {
         return earmarks.removed();
     }
 
-    /// Messages to planned events that got missing units, for the outbox.
+    /// Messages to planned sales that got missing units, for the outbox.
     public List<StockEarmarked> earmarked() {
         return earmarks.announcements();
     }
@@ -243,8 +243,8 @@ public final class StockBatch {
         return movements;
     }
 
-    /// Messages to the sagas of queued orders, for the outbox: no command asked for them, so they
-    /// would not be made again.
+    /// Messages to the sagas of queued orders. They need the outbox because they answer no command,
+    /// so a redelivered poll would not produce them again.
     public List<StockReply> announcements() {
         return queue.announcements();
     }
@@ -255,7 +255,7 @@ public final class StockBatch {
         return stocks.values().stream().flatMap(stock -> stock.events(now).stream()).toList();
     }
 
-    /// Products that ran out, and reviewed products of which there are none.
+    /// Products that have just run out, and reviewed products that have no available units.
     public List<ProductId> soldOut() {
         return stocks.values().stream().filter(Stock::isSoldOut).map(Stock::productId).toList();
     }

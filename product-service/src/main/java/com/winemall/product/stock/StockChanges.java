@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Stores what a transaction has changed, and sends the messages that answer no command: to the
-/// sagas of queued orders, to planned sale events, and events about products. A redelivered poll
-/// would not make them again, so they go through the outbox.
+/// Stores what a transaction has changed, and sends the messages that answer no command: those to
+/// the sagas of queued orders, those to planned sales, and events about products. A redelivered
+/// poll would not produce them again, so they go through the outbox.
 @Component
 class StockChanges {
 
@@ -36,7 +36,7 @@ class StockChanges {
         return change(productId, Set.of(), change);
     }
 
-    /// @param events whose allotments the change needs
+    /// @param events the sales whose allotments the change needs
     <T> Optional<T> change(
             ProductId productId, Set<EventId> events, Function<StockBatch, T> change) {
         var batch = stocks.load(Set.of(productId), Set.of(), events, clock.instant());

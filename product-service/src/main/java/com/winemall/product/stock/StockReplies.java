@@ -11,8 +11,9 @@ final class StockReplies {
 
     private StockReplies() {}
 
-    /// The message id follows from the command, so that a repeated answer has the same one. A
-    /// queued order gets a new answer with each new position, a planned event with more units.
+    /// Derives the message id from the command, so that a repeated reply has the same id. The id
+    /// also contains the position of a queued order, or the earmarked units of a planned sale,
+    /// because each change of these is a new reply.
     static Outgoing outgoing(StockReply reply) {
         var id = reply.commandId() + "/" + reply.getClass().getSimpleName();
         return Outgoing.to(

@@ -43,8 +43,8 @@ class StockSweeper implements DueRows {
         if (!products.isEmpty()) {
             changes.store(stocks.load(new HashSet<>(products), now));
         }
-        // A product whose queue needs more units than there are is found again at once: the next
-        // batch has to wait for the interval.
+        // Returning 0 makes the next batch wait for the interval. Otherwise a product whose queue
+        // needs more units than there are would be found again at once.
         return 0;
     }
 }

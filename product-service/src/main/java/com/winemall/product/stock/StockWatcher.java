@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
-/// Called with every stored batch, inside its transaction and with the stock locked. It must cost
-/// nothing for a batch that does not concern it.
+/// A watcher is called with every stored batch, inside its transaction and with the stock locked.
+/// It must return at once for a batch that does not concern it.
 @FunctionalInterface
 public interface StockWatcher {
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Stock and holds, as far as commands need them.
 public interface Stocks {
 
-    /// Locks the stock of these products and of the events' allotments, ordered by product id, ends
+    /// Locks the stock of these products and of the sales' allotments, ordered by product id, ends
     /// its expired holds, and reads the previous holds of the orders. An unknown product has no
     /// stock in the batch.
     StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<EventId> events, Instant now);

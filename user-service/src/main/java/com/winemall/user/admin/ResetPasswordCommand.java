@@ -61,7 +61,7 @@ final class ResetPasswordCommand
         }
     }
 
-    /// Without `@Configuration`, which the service's component scan would find.
+    /// This class has no `@Configuration`, so that the service's component scan does not find it.
     @ImportAutoConfiguration({
         DataSourceAutoConfiguration.class,
         JdbcTemplateAutoConfiguration.class,

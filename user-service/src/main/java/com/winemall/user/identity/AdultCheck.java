@@ -6,8 +6,8 @@ import java.util.Map;
 /// An agency that identifies people by their phone or a certificate.
 public interface AdultCheck {
 
-    /// What the member's browser needs to open the agency's window. Empty for the local mall, where
-    /// a page of the shop replaces it.
+    /// Returns the parameters that the member's browser needs to open the agency's window. They are
+    /// empty in the local mall, where a page of the shop replaces that window.
     Map<String, String> window(CustomerId member);
 
     /// Answers within seconds.
@@ -17,17 +17,18 @@ public interface AdultCheck {
 
     sealed interface Answer {
 
-        /// @param person the same wherever this person is identified; in Korea the CI, not the DI
+        /// @param person an identifier that is the same wherever this person is identified. In
+        ///   Korea that is the CI (connecting information), not the site-specific DI
         record Identified(String person, int yearOfBirth) implements Answer {}
 
         /// The agency does not know the token, or gave it to another member.
         record UnknownToken() implements Answer {}
 
-        /// The person was identified by a certificate that does not tell who it is. Another one
-        /// may.
+        /// The person used a certificate that does not reveal their identity. Another certificate
+        /// may work.
         record Incomplete() implements Answer {}
 
-        /// Trying again may help.
+        /// The agency did not answer; trying again may help.
         record NoAnswer() implements Answer {}
     }
 }

@@ -42,7 +42,8 @@ class IdentificationController {
                 .orElseThrow(IdentificationController::unavailable);
     }
 
-    /// The agency is asked without a database connection.
+    /// There is no transaction here, so that no database connection is held while the agency is
+    /// called.
     @Operation(summary = "Prove the member's age")
     @PostMapping("/api/users/me/identification")
     Profile identify(Caller caller, @Valid @RequestBody Identification body) {

@@ -24,7 +24,8 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class People {
 
-    /// Longer than any sale event or campaign.
+    /// How long a person is remembered after deleting the last account. It is longer than any sale
+    /// or campaign.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
 
     private static final Logger log = LoggerFactory.getLogger(People.class);
@@ -56,8 +57,9 @@ class People {
 
     /// Makes the account about to be identified the person's current one.
     ///
-    /// @return from when on it counts in new sale events and campaigns; null if the person had no
-    ///   account before. It is after all access tokens of the earlier account have expired
+    /// @return the time from which the account can take part in new sales and campaigns, which is
+    ///   after all access tokens of the earlier account have expired; null if the person had no
+    ///   account before
     private @Nullable Instant changeAccount(byte[] identityHash) {
         boolean isNew =
                 jdbc.sql("insert into person (identity_hash) values (:hash) on conflict do nothing")
@@ -67,7 +69,8 @@ class People {
         if (isNew) {
             return null;
         }
-        // Another account of this person may be identified at the same time.
+        // This also locks the row, because another account of this person may be identified at the
+        // same time.
         jdbc.sql("update person set left_at = null where identity_hash = :hash")
                 .param("hash", identityHash)
                 .update();

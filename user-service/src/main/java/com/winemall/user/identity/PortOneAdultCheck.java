@@ -22,8 +22,9 @@ import org.springframework.web.client.RestClientException;
 
 /// Identity verification (본인인증) by PortOne: by phone or certificate, as the tax service demands.
 ///
-/// A verification is named by the member's id without hyphens and 8 more digits, so what one member
-/// verified is of no use to another. KCP allows 40 letters and digits.
+/// The id of a verification is the member's id without hyphens, followed by 8 more digits. So one
+/// member cannot use another member's verification. KCP allows ids of at most 40 letters and
+/// digits.
 @Component
 @ConditionalOnProperty(name = "winemall.identification.agency", havingValue = "PORTONE")
 class PortOneAdultCheck implements AdultCheck {
@@ -101,8 +102,8 @@ class PortOneAdultCheck implements AdultCheck {
             return new Answer.UnknownToken();
         }
         if (person.ci() == null || person.birthDate() == null) {
-            // Kakao's certificate at KG Inicis, and all at KCP, have no CI unless the contract says
-            // so.
+            // Kakao's certificate at KG Inicis, and all certificates at KCP, come without a CI
+            // unless the merchant's contract includes it.
             log.warn("identification without CI or birth date; see docs/payments.md");
             return new Answer.Incomplete();
         }
@@ -111,7 +112,7 @@ class PortOneAdultCheck implements AdultCheck {
 
     private record Verification(String status, @Nullable Person verifiedCustomer) {}
 
-    /// @param ci the same wherever a person is identified
+    /// @param ci the connecting information, which is the same wherever a person is identified
     private record Person(@Nullable String ci, @Nullable LocalDate birthDate) {
 
         @Override
@@ -120,8 +121,9 @@ class PortOneAdultCheck implements AdultCheck {
         }
     }
 
-    /// Access to the identity verification of PortOne. What has no default is in its console, and
-    /// `winemall.identification.agency=PORTONE` does not start without it.
+    /// Settings for PortOne's identity verification. The values without a default come from
+    /// PortOne's console. With `winemall.identification.agency=PORTONE`, the service does not start
+    /// without them.
     ///
     /// @param timeLimit for one call
     @ConfigurationProperties("winemall.identification.portone")

@@ -80,7 +80,7 @@ class LoadTestController {
                         members.stream()
                                 .limit(Objects.requireNonNullElse(wanted.logins(), 0))
                                 .toList());
-        // Signing takes a millisecond for each.
+        // The stream is parallel, because signing each access token takes a millisecond.
         return members.parallelStream()
                 .map(member -> customer(member, password, refreshTokens.get(member.id())))
                 .toList();

@@ -59,12 +59,13 @@ class LoginHandler {
             case Renewal.Renewed(var customerId, var successor, var beganAtProvider) -> {
                 var member =
                         members.findOneById(customerId.value()).orElseThrow(LoginHandler::notValid);
-                // A new password may have been stored since the renewal, and a token for this
-                // version of the member would escape its revocation.
+                // A new password may have been stored since the renewal. An access token with the
+                // member's new version would then escape the revocation.
                 if (sessions.isEndedByNewPassword(successor)) {
                     throw notValid();
                 }
-                // The member has become staff since, and staff log in with their password.
+                // The member has become staff since logging in at the provider, and staff must log
+                // in with their password.
                 if (beganAtProvider && member.role() != Role.CUSTOMER) {
                     sessions.end(successor);
                     throw notValid();
@@ -91,7 +92,7 @@ class LoginHandler {
                 accessToken.value(), "Bearer", accessToken.expiresIn().toSeconds(), refreshToken);
     }
 
-    /// Not `UNAUTHENTICATED`, which many clients answer with another refresh.
+    /// The code is not `UNAUTHENTICATED`, because many clients answer that with another refresh.
     private static ProblemException notValid() {
         return new ProblemException(
                 UserProblem.BAD_CREDENTIALS,

@@ -31,9 +31,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Login at an OpenID Connect provider, for browsers. The provider sends the browser back to a
-/// page, which posts the code: so each step is a request of our own origin, and gets its strict
-/// cookies.
+/// Login at an OpenID Connect provider, for browsers. The provider sends the browser back to a page
+/// of the shop, which posts the code. So each step is a same-origin request, and the browser sends
+/// the `SameSite=Strict` cookies with it.
 @RestController
 class ProviderController {
 
@@ -172,12 +172,13 @@ class ProviderController {
         }
     }
 
-    /// @param name and `email` as the provider has them, for the form that follows
+    /// @param name as the provider has it; like `email`, it prefills the form that follows
     record ProviderLogin(Outcome outcome, @Nullable String name, @Nullable String email) {}
 
     enum Outcome {
         LOGGED_IN,
-        /// No account is linked, but one was, or has the address that the provider has confirmed.
+        /// No account is linked now. But one was linked before, or an account has the address that
+        /// the provider has confirmed.
         ADDRESS_KNOWN,
         UNKNOWN
     }

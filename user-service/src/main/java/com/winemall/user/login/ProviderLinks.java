@@ -15,9 +15,9 @@ import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Which identity at a provider logs in as which member. A link ends with the password that the
-/// member had when it was made: a stranger may have made it, with a stolen password or by signing
-/// up with the member's address.
+/// Links identities at providers to members. A link ends when the member's password changes,
+/// because a stranger may have made it, with a stolen password or by signing up with the member's
+/// address.
 @Component
 class ProviderLinks {
 
@@ -43,7 +43,7 @@ class ProviderLinks {
                 .optional();
     }
 
-    /// Also true if a new password has ended the link.
+    /// Whether the identity has a link, including one that a new password has ended.
     boolean wasLinked(Identity identity) {
         return jdbc.sql(
                         "select exists (select from provider_link where issuer = ? and subject = ?)")

@@ -67,8 +67,9 @@ class ProviderLoginHandler {
                 .map(member -> open(member, identity));
     }
 
-    /// By an ended link, or by the address. One that is not confirmed would tell strangers who is a
-    /// member.
+    /// Whether the identity seems to have an account, because it was linked before or its address
+    /// belongs to a member. Only a confirmed address is looked up; otherwise strangers could find
+    /// out who is a member.
     boolean hasAccount(Identity identity) {
         return links.wasLinked(identity)
                 || confirmedKey(identity).flatMap(members::findByEmailKey).isPresent();
@@ -108,7 +109,8 @@ class ProviderLoginHandler {
         return tokens;
     }
 
-    /// A provider must not be a way around a second factor, nor into the console.
+    /// Starts the login, but not for staff or members with a second factor. A provider must not be
+    /// a way around the second factor, or into the console.
     private TokenPair open(Member member, Identity identity) {
         if (member.role() != Role.CUSTOMER || secondFactors.isOn(member.id())) {
             throw new ProblemException(

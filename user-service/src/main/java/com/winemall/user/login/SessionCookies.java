@@ -30,7 +30,7 @@ class SessionCookies {
 
     static final String PATH = "/api/session";
 
-    /// The longest that browsers accept.
+    /// The longest cookie lifetime that browsers accept.
     private static final Duration BROWSER_LIFETIME = Duration.ofDays(400);
 
     private final ServiceSecret secret;
@@ -45,16 +45,16 @@ class SessionCookies {
         return value(request, secureName(request, "refresh"));
     }
 
-    /// What wrong passwords are counted for. For a browser from which the member has logged in
-    /// before, they are counted separately, so that an attacker in the same network does not slow
-    /// down the owner.
+    /// Returns the key under which wrong passwords are counted, which is normally the client's
+    /// network. A browser from which the member has logged in before has its own key, so that an
+    /// attacker in the same network does not slow down the owner.
     String client(HttpServletRequest request, String email) {
         return value(request, secureName(request, "browser"))
                 .filter(browser -> isKnown(browser, email))
                 .orElseGet(() -> ClientNetwork.of(request));
     }
 
-    /// Recognises the browser by a random id and its signature.
+    /// Sets a cookie with a random id and its signature, by which the browser is recognised later.
     void remember(HttpServletRequest request, HttpServletResponse response, String email) {
         var id = RandomToken.next().value();
         var browser = id + "." + signature(id, email);
@@ -98,7 +98,8 @@ class SessionCookies {
         add(request, response, session("", Duration.ZERO));
     }
 
-    /// The token of [PendingLogins]. Like the access token, no other host of the domain can set it.
+    /// Returns the token for [PendingLogins]. Like the access token, it is in a `__Host-` cookie,
+    /// which no other host of the domain can set.
     static Optional<Secret> pending(HttpServletRequest request) {
         return value(request, hostName(request, "pending")).map(Secret::new);
     }
@@ -123,7 +124,7 @@ class SessionCookies {
         return request.isSecure() ? "__Host-" + name : name;
     }
 
-    /// Sent to this controller only.
+    /// Builds a cookie that scripts cannot read, and that the browser sends only to [#PATH].
     private static ResponseCookieBuilder hidden(
             HttpServletRequest request, String name, String value, Duration lifetime) {
         return ResponseCookie.from(secureName(request, name), value)

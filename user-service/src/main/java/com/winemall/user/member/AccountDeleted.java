@@ -3,7 +3,8 @@ package com.winemall.user.member;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 
-/// The access token is valid, but its member has left. Answered like an invalid token.
+/// The access token is valid, but its member has deleted the account. The response is the same as
+/// for an invalid token.
 public final class AccountDeleted extends ProblemException {
 
     private static final long serialVersionUID = 1;

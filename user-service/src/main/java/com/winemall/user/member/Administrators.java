@@ -23,8 +23,8 @@ public class Administrators {
         this.jdbc = jdbc;
     }
 
-    /// Until the transaction ends, no other one changes roles: two administrators could otherwise
-    /// remove each other at the same time. Called before the member's row is locked.
+    /// Blocks role changes by other transactions until this one ends. Otherwise two administrators
+    /// could remove each other at the same time. Call it before locking the member's row.
     public void lock() {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('administrators'))").query(_ -> {});
     }

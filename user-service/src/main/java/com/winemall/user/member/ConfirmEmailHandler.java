@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Confirms e-mail addresses by a link in a mail. A new address replaces the old one only then.
+/// Confirms e-mail addresses by a link in a mail. A new address replaces the old one only once it
+/// is confirmed.
 @Component
 @Transactional
 class ConfirmEmailHandler {
@@ -59,12 +60,13 @@ class ConfirmEmailHandler {
         requestIfFree(verifier.lock(verified), email);
     }
 
-    /// For a member who has mistyped the address and has no password: the link that sets one would
-    /// go to that address. A fresh login stands in for the password, because the new address can
-    /// take the account.
+    /// Lets a member without a password correct a mistyped address. Such a member cannot set a
+    /// password first, because that link would go to the wrong address. A fresh login at the
+    /// provider is required instead, because the owner of the new address can take over the
+    /// account.
     ///
     /// @param providerLogin when the caller came back from a provider, if the access token says so
-    /// @return false for all other members
+    /// @return false if the member has a password or a confirmed address
     /// @throws ProblemException `FRESH_LOGIN_REQUIRED`
     boolean correct(CustomerId id, EmailAddress email, @Nullable Instant providerLogin) {
         var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
@@ -91,13 +93,13 @@ class ConfirmEmailHandler {
 
     /// Sends the link to the member's own address once more, unless it is confirmed.
     ///
-    /// @return false if too many links are valid
+    /// @return false if no link was sent, because the limit of links is reached
     boolean requestAgain(CustomerId id) {
         var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
         return member.emailConfirmed() || request(member, new EmailAddress(member.email()));
     }
 
-    /// @return false if too many links are valid
+    /// @return false if no link was sent, because the limit of links is reached
     boolean request(Member member, EmailAddress email) {
         var previous = member.email().equals(email.value()) ? null : member.email();
         var request =
@@ -116,7 +118,7 @@ class ConfirmEmailHandler {
         return request.isPresent();
     }
 
-    /// May be repeated.
+    /// Confirms the address of a link. Opening the link again does no harm.
     ///
     /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another member has the address
     ///   or has confirmed the same mailbox
@@ -131,7 +133,7 @@ class ConfirmEmailHandler {
         claims.claimForConfirmation(member, email);
         boolean changed = !member.email().equals(email.value());
         if (!member.emailConfirmed() && mailboxes.include(email)) {
-            // Access tokens have whole seconds.
+            // The time is rounded up, because access tokens carry it in whole seconds.
             member.countFrom(clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1));
         } else if (member.emailConfirmed() && changed) {
             mailboxes.add(new EmailAddress(member.email()));

@@ -3,7 +3,7 @@ package com.winemall.user.member;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// An e-mail address as the member wrote it. ASCII only, like Amazon SES.
+/// An e-mail address as the member wrote it. It must be ASCII, as Amazon SES requires.
 public record EmailAddress(String value) {
 
     private static final int LENGTH_MAX = 254;
@@ -28,18 +28,18 @@ public record EmailAddress(String value) {
                 && SYNTAX.matcher(text).matches();
     }
 
-    /// For comparing addresses, which ignores case.
+    /// Returns the address in lower case, for case-insensitive comparisons.
     public String key() {
         return value.toLowerCase(Locale.ROOT);
     }
 
-    /// Where the mails arrive: many providers deliver `a+x@` to `a@`.
+    /// Returns the address without its `+tag`, because many providers deliver `a+x@` to `a@`.
     public String mailbox() {
         return key().replaceFirst("\\+[^@]*", "");
     }
 
-    /// Where the mails probably arrive: Gmail ignores dots, too. Other providers do not, so this is
-    /// a reason to look, and none to refuse an account.
+    /// Returns the mailbox without dots in its local part, which Gmail also ignores. Other
+    /// providers do not, so a match is only a hint, and no reason to refuse an account.
     public String probableMailbox() {
         var parts = mailbox().split("@", 2);
         return parts[0].replace(".", "")

@@ -20,7 +20,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class EmailTokens {
 
-    /// Valid at the same time, so that a stranger cannot flood a mailbox.
+    /// The most tokens for one purpose that a member can have at a time, so that a stranger cannot
+    /// flood a mailbox.
     private static final int PER_MEMBER_MAX = 5;
 
     private final JdbcClient jdbc;

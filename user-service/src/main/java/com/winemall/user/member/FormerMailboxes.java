@@ -11,11 +11,11 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Mailboxes that accounts had and gave up, as keyed hashes. A new account with one of them cannot
-/// take part in what is already open.
+/// take part in sales and campaigns that are already open.
 @Component
 class FormerMailboxes {
 
-    /// Longer than any sale event or campaign.
+    /// How long a mailbox is remembered. It is longer than any sale or campaign.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
 
     private final JdbcClient jdbc;

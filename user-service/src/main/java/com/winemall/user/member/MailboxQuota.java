@@ -29,8 +29,8 @@ class MailboxQuota {
         this.clock = clock;
     }
 
-    /// Counts a link. Addresses with a tag are counted apart, so that they cannot use up the links
-    /// of the mailbox's owner.
+    /// Counts a link against the mailbox's quota. Addresses with a `+tag` share a separate quota,
+    /// so that they cannot use up the links of the mailbox's owner.
     ///
     /// @return false if the mailbox has had its links for today
     boolean take(EmailAddress email) {

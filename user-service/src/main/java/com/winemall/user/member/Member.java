@@ -133,8 +133,8 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return emailConfirmed;
     }
 
-    /// When an address was first confirmed; null if none is. Members who needed no confirmation, or
-    /// are from before this was stored, count from their sign-up.
+    /// Returns when an address was first confirmed, or null if none is. The sign-up time is used
+    /// for members who needed no confirmation, or who confirmed before this time was stored.
     public @Nullable Instant confirmedAt() {
         return emailConfirmed ? Objects.requireNonNullElse(confirmedAt, createdAt) : null;
     }
@@ -143,7 +143,8 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return adult;
     }
 
-    /// An account belongs to the person whom it identified first.
+    /// Whether a person has been identified with this account. The account stays bound to that
+    /// person.
     public boolean isIdentified() {
         return identityHash != null;
     }
@@ -177,7 +178,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return true;
     }
 
-    /// Effective with the next access token.
+    /// The change takes effect with the next access token.
     ///
     /// @return whether the member had another grade
     boolean changeGrade(Grade next) {
@@ -188,7 +189,8 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return true;
     }
 
-    /// For an account whose mailbox belonged to another one before.
+    /// Sets the time from which the account can take part in new sales and campaigns. It is needed
+    /// if the mailbox or the person had another account before.
     void countFrom(@Nullable Instant from) {
         periodFrom = from;
     }
@@ -201,7 +203,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         confirmedMailbox = confirmed.mailbox();
     }
 
-    /// Effective with the next access token.
+    /// The change takes effect with the next access token.
     public void changeRole(Role newRole) {
         role = newRole;
         administrator = newRole == Role.ADMIN;

@@ -93,8 +93,9 @@ class MemberController {
         this.idempotency = idempotency;
     }
 
-    /// The password is hashed before the transaction, which holds a database connection. An address
-    /// that is taken needs no hash; nor does a repeated request.
+    /// The password is hashed before the transaction, so that no database connection is held
+    /// meanwhile. Hashing is skipped if the address is taken, which is also the case for a repeated
+    /// request.
     @Operation(summary = "Sign up")
     @SecurityRequirements
     @PostMapping
@@ -136,7 +137,7 @@ class MemberController {
                 .body(Profile.of(member));
     }
 
-    /// For staff: the customer who writes to the shop from this address.
+    /// Lets staff find a customer who has written to the shop, by the exact address.
     @Operation(summary = "Find a member by e-mail address")
     @GetMapping
     List<Profile> find(@RequestParam String email) {
@@ -145,14 +146,15 @@ class MemberController {
                 .toList();
     }
 
-    /// For staff: a customer who calls, by parts of the name or the address.
+    /// Lets staff find a customer who calls, by parts of the name or the address.
     @Operation(summary = "Search for members by name or address")
     @GetMapping("/search")
     List<Profile> search(@Valid MemberSearch words) {
         return finder.search(words.q(), FOUND_MAX).stream().map(Profile::of).toList();
     }
 
-    /// For lists of customers, which are too long for a query string. Unknown ones are left out.
+    /// This is a POST, because lists of customers are too long for a query string. Unknown
+    /// customers are left out.
     @Operation(summary = "Look up many members at once")
     @PostMapping("/lookups")
     List<Profile> lookUp(@Valid @RequestBody Lookup body) {
@@ -181,8 +183,8 @@ class MemberController {
         return sessions.of(caller.id());
     }
 
-    /// For the member, and for staff, who compare the name with an identity document when they hand
-    /// an order over.
+    /// Members can read their own profile. Staff can read any, because they compare the name with
+    /// an identity document when they hand an order over.
     @Operation(summary = "Get a member")
     @GetMapping("/{id}")
     Profile one(Caller caller, @PathVariable UUID id) {
@@ -208,8 +210,8 @@ class MemberController {
         return Profile.of(updateProfile.handle(verified, update, update.password()));
     }
 
-    /// Changes the address once the new one is confirmed. With the current one, sends its link
-    /// again.
+    /// Sends a link to the new address, which replaces the old one once it is confirmed. If the
+    /// request names the current address, its link is sent again.
     @Operation(summary = "Ask to change the member's e-mail address")
     @PostMapping("/me/email")
     @ResponseStatus(HttpStatus.ACCEPTED)
@@ -278,7 +280,8 @@ class MemberController {
             return Objects.requireNonNullElse(locale, Language.KOREAN);
         }
 
-        /// Identifies a repeated request. Stored for days, so it must not reveal the password.
+        /// Identifies a repeated request. The fingerprint is stored for days, so it must not reveal
+        /// the password.
         Map<String, String> fingerprint(Passwords passwords) {
             var passwordHash = passwords.fingerprint(password);
             return Map.of(

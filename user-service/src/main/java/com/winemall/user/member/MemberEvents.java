@@ -10,7 +10,7 @@ import java.time.Clock;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Publishes events about members with the transaction under way.
+/// Publishes events about members through the outbox, in the current transaction.
 @Component
 public class MemberEvents {
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `order_units`. The units of an order only fall, so messages count in any order and any
-/// number of times.
+/// The table `order_units`. The units of an order can only fall, so messages may arrive in any
+/// order and more than once.
 @Repository
 class OrderUnits {
 
@@ -23,7 +23,8 @@ class OrderUnits {
         this.jdbc = jdbc;
     }
 
-    /// Rows of members who have left belong to no member.
+    /// Stores the units of these orders, unless fewer are stored already. The row of a member who
+    /// has left gets no member id.
     ///
     /// @param orders each order once
     /// @return the members whose paid orders these are, ordered by id
@@ -69,7 +70,7 @@ class OrderUnits {
                 .optional();
     }
 
-    /// @param paidBy absent unless the news is of a payment
+    /// @param paidBy the customer, if the event is a payment; else absent
     record Row(OrderId orderId, @Nullable CustomerId paidBy, int units) {
 
         Row and(Row other) {

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// A member is VIP while a paid order has 100 units that were not cancelled or refunded. Orders are
-/// not added up.
+/// Keeps the grade of members up to date. A member is VIP while a single paid order has at least
+/// 100 units that were not cancelled or refunded. Units of several orders are not added up.
 @Component
 class PaidOrderListener extends BatchListener<OrderEvent> {
 
@@ -78,7 +78,7 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
                                     reduced.left().stream().mapToInt(ReducedLine::quantity).sum()));
             case OrderCancelRequested cancelled ->
                     Optional.of(new Row(cancelled.orderId(), null, 0));
-            // The refund of an amount removes no units.
+            // Only a full refund counts here, because a partial refund of money removes no units.
             case OrderRefunded refunded when Boolean.TRUE.equals(refunded.inFull()) ->
                     Optional.of(new Row(refunded.orderId(), null, 0));
             default -> Optional.empty();

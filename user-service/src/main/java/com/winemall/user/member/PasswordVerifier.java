@@ -40,7 +40,8 @@ public class PasswordVerifier {
         return verify(member.email(), password, ClientNetwork.of(request));
     }
 
-    /// @param client what failures are counted for, together with the address
+    /// @param client the browser or network for which failures are counted, together with the
+    ///   address
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(String email, Secret password, String client) {
         attempts.check(email, client);
@@ -56,10 +57,11 @@ public class PasswordVerifier {
         return new VerifiedPassword(member, client);
     }
 
-    /// Locks the member for the transaction under way. The counter's row is locked first, here as
-    /// everywhere, so that two transactions cannot deadlock.
+    /// Locks the member for the current transaction. The row that counts wrong passwords is locked
+    /// first, here as everywhere, so that two transactions cannot deadlock.
     ///
-    /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`, if that has changed since
+    /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`, if the password has changed or
+    ///   the login was locked since the verification
     @Transactional(propagation = Propagation.MANDATORY)
     public Member lock(VerifiedPassword verified) {
         var before = verified.member();

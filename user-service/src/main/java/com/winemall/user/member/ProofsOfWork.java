@@ -36,7 +36,7 @@ class ProofsOfWork {
 
     /// @param proof ALTCHA's payload: the solved challenge as JSON in base64
     /// @throws ProblemException `PROOF_REQUIRED` with a new `challenge`, if the shop asks for a
-    ///   proof and this is none
+    ///   proof and it is missing or invalid
     void require(EmailAddress email, @Nullable String proof) {
         if (settings.proofOfWork() == 0) {
             return;
@@ -56,7 +56,7 @@ class ProofsOfWork {
         try {
             return Altcha.verifySolution(proof, key, true);
         } catch (Exception e) {
-            // The library throws whatever its parsers do.
+            // The library passes on any exception that its parsers throw.
             log.atDebug()
                     .addKeyValue("reason", e.getClass().getSimpleName())
                     .log("proof of work is malformed");
@@ -78,8 +78,8 @@ class ProofsOfWork {
         }
     }
 
-    /// @param proofOfWork the number of hashes that a sign-up takes at most, and twice the average;
-    ///   0 asks for no proof
+    /// @param proofOfWork the most hashes that a sign-up takes; on average it takes half as many. 0
+    ///   turns the proof off
     @Validated
     @ConfigurationProperties("winemall.sign-up")
     record Settings(@DefaultValue("0") @Min(0) @Max(10_000_000) long proofOfWork) {}

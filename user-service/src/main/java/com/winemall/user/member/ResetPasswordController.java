@@ -90,7 +90,8 @@ class ResetPasswordController {
                 .ifPresent(events::publishRequest);
     }
 
-    /// Ends all logins, and the wait after wrong passwords.
+    /// Sets the new password. This ends all of the member's logins, and lifts this client's wait
+    /// after wrong passwords.
     ///
     /// @throws ProblemException `INVALID_LINK`
     @Operation(summary = "Set a new password with the token of such a link")

@@ -2,7 +2,7 @@ package com.winemall.user.oidc;
 
 import com.winemall.starter.secret.Secret;
 
-/// A login that has begun at a provider: what its answer is checked with.
+/// A login that has begun at a provider, with the secrets that are needed to check its response.
 ///
 /// @param url where the browser is sent
 /// @param verifier of PKCE

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// can pass to another person.
 ///
 /// @param provider its id in the settings
-/// @param emailConfirmed whether a provider that is trusted with this says so
+/// @param emailConfirmed whether the provider has verified the address, and is trusted to do so
 public record Identity(
         String provider,
         String issuer,

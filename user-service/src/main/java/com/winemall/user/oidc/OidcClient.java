@@ -49,7 +49,8 @@ public final class OidcClient {
 
     private static final Logger log = LoggerFactory.getLogger(OidcClient.class);
 
-    /// Code, keys and user info take three calls, and the gateway waits for 10 s.
+    /// The timeouts are short, because a login takes three calls (code, keys and user info) and the
+    /// gateway waits for only 10 s.
     private static final HttpTimeouts TIMEOUTS =
             new HttpTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(3));
 
@@ -63,7 +64,8 @@ public final class OidcClient {
     OidcClient(Provider provider, ShopUrl shop) {
         var http = new RestTemplate(TIMEOUTS.requests());
         this.provider = provider;
-        // A redirect URI for each provider, so that one cannot get another's code (RFC 9700, 4.4).
+        // Each provider has its own redirect URI, so that one cannot get another's code (RFC 9700,
+        // 4.4).
         this.registration = discover(provider, shop.base() + "/login/" + provider.id(), http);
         this.authentication =
                 new OidcAuthorizationCodeAuthenticationProvider(
@@ -148,7 +150,7 @@ public final class OidcClient {
         return new Authorization(provider.id(), new Secret(url), state, nonce, verifier);
     }
 
-    /// @param state and `code` as the browser has brought them back
+    /// @param state as the browser has brought it back, like `code`
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED`
     public Identity finish(Authorization begun, Secret state, Secret code) {
         var exchange =
@@ -163,7 +165,7 @@ public final class OidcClient {
             var user = requireNonNull(authentication.authenticate(login)).getPrincipal();
             return identityOf((OidcUser) requireNonNull(user));
         } catch (OAuth2AuthenticationException e) {
-            // Not the description, which may repeat claims.
+            // The error's description is not logged, because it may contain the user's claims.
             log.atWarn()
                     .addKeyValue("provider", provider.id())
                     .addKeyValue("reason", e.getError().getErrorCode())
@@ -198,8 +200,8 @@ public final class OidcClient {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(secret.value()));
     }
 
-    /// The address and whether it is confirmed come from one source. Kakao says the latter in the
-    /// user info only.
+    /// The address and its verification flag are taken from the same source. The user info is
+    /// preferred, because Kakao sends the flag only there.
     private Identity identityOf(OidcUser user) {
         var info = user.getUserInfo();
         StandardClaimAccessor mail =

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A provider's settings, completed by what is known of it.
+/// A provider's settings, completed with defaults for the providers that the shop knows.
 ///
 /// @param trustEmail see [ProviderSettings]
 public record Provider(

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/// The providers of the settings. Each is first called when a member chooses it, so that the
-/// service starts while one is down.
+/// The providers in the settings. A provider is first contacted when a member chooses it, so that
+/// the service can start while a provider is down.
 @Component
 public class Providers {
 
@@ -39,7 +39,7 @@ public class Providers {
                         .orElseThrow(() ->
                                 new ProblemException(
                                         CommonProblem.NOT_FOUND, "The shop has no such provider"));
-        // Not computeIfAbsent: requests would wait for each other's timeouts.
+        // With computeIfAbsent, requests would wait for each other's timeouts.
         var client = clients.get(provider);
         if (client == null) {
             client = new OidcClient(provider, shop);

@@ -21,9 +21,9 @@ import org.springframework.transaction.annotation.Transactional;
 /// so that an attacker elsewhere does not lock the owner out. From the fifth failure in a row on,
 /// that client has to wait before its next attempt, twice as long each time.
 ///
-/// Passwords are compared before attempts are counted, many at a time. An attempt whose comparison
-/// ends after the wait has begun is refused without its result: attempts sent at once get no more
-/// answers than attempts sent one after the other.
+/// Passwords are compared concurrently, before their attempts are counted. If the wait has begun by
+/// the time a comparison ends, the attempt is refused without revealing its result. So parallel
+/// attempts get no more answers than sequential ones.
 @Component
 public class LoginAttempts {
 
@@ -97,7 +97,8 @@ public class LoginAttempts {
         }
     }
 
-    /// Forgets the failures, in the transaction of what the right password allows.
+    /// Clears the failures after a right password. It runs in the transaction of the action that
+    /// the password allows.
     ///
     /// @throws RetryLater if the wait began while the password was compared
     @Transactional(propagation = Propagation.MANDATORY)
@@ -132,7 +133,7 @@ public class LoginAttempts {
         return new RetryLater(UserProblem.LOGIN_LOCKED, remaining);
     }
 
-    /// Hashed, because people type passwords into the address field.
+    /// The key is hashed, because people sometimes type their password into the address field.
     private static byte[] key(String email, String client) {
         return Sha256.of(email.toLowerCase(Locale.ROOT) + "\n" + client);
     }

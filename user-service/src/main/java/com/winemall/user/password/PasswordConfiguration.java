@@ -19,7 +19,7 @@ class PasswordConfiguration {
     static final int HASH_BYTES = 32;
     static final int LANES = 1;
 
-    /// Argon2id, because bcrypt ignores what follows the first 72 bytes, which are 24 Korean
+    /// Uses Argon2id, because bcrypt ignores everything after 72 bytes, which are only 24 Korean
     /// characters. Of the parameters that OWASP recommends as equally strong, the defaults of
     /// [PasswordSettings] need the least memory.
     @Bean
@@ -38,7 +38,8 @@ class PasswordConfiguration {
     /// @param hashMemory for one hash
     /// @param hashIterations over that memory
     /// @param hashesAtOnceMax limits the memory and the processors that a flood of logins can take
-    /// @param hashWaitMax for one of these places; then the answer is 503
+    /// @param hashWaitMax how long a request waits for its turn to hash; after that the answer is
+    ///   503
     @Validated
     @ConfigurationProperties("winemall.passwords")
     record PasswordSettings(

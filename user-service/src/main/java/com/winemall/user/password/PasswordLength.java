@@ -12,8 +12,9 @@ import java.lang.annotation.Target;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// The number of characters of a password. The minimum is for new ones: a shorter one that is only
-/// compared is answered like any other wrong password.
+/// Limits the number of characters of a password. The default minimum is for new passwords. A
+/// password that is only compared may be shorter, and is then answered like any other wrong
+/// password.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 @Constraint(validatedBy = PasswordLength.Validator.class)

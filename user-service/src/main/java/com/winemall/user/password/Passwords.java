@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class Passwords implements AutoCloseable {
 
-    /// Marks [#none]. As long as a real salt.
+    /// The salt that marks a hash made by [#none]. It is as long as a real salt.
     private static final String SALT_OF_NONE = "without+any+passwordAA";
 
     private final PasswordEncoder encoder;
@@ -67,7 +67,8 @@ public class Passwords implements AutoCloseable {
         return matches(password, dummyHash);
     }
 
-    /// The hash of a member without a password. A login takes as long as with any other, and fails.
+    /// Returns the hash for a member without a password. Comparing a password with it takes as long
+    /// as with any other hash, and always fails.
     public String none() {
         return unmatched(SALT_OF_NONE);
     }
@@ -112,7 +113,8 @@ public class Passwords implements AutoCloseable {
         }
     }
 
-    /// Keyboards send a Hangul syllable as one character or as several.
+    /// Normalises the password, because keyboards may send a Hangul syllable as one character or as
+    /// several.
     private static String composed(Secret password) {
         return Normalizer.normalize(password.value(), Normalizer.Form.NFC);
     }

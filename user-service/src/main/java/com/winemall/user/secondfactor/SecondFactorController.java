@@ -81,7 +81,7 @@ class SecondFactorController {
         remove(caller.id(), caller);
     }
 
-    /// For a member who has lost phone and recovery codes.
+    /// Lets an administrator help a member who has lost both the phone and the recovery codes.
     @Operation(summary = "Remove the second factor of a member of staff")
     @DeleteMapping("/api/staff/{id}/second-factor")
     @ResponseStatus(HttpStatus.NO_CONTENT)

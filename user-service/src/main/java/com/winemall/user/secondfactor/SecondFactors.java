@@ -25,12 +25,13 @@ import org.springframework.security.crypto.keygen.KeyGenerators;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The second factors of members. Each code counts once, a recovery code as well as one of the app.
+/// The second factors of members. Each code works only once, whether it is a recovery code or comes
+/// from the app.
 @Component
 public class SecondFactors {
 
-    /// Wrong codes are counted for the member, from wherever they come: who gets so far knows the
-    /// password.
+    /// Wrong codes are counted per member and not per client, because an attacker who gets this far
+    /// already knows the password.
     private static final String ANY_CLIENT = "second factor";
 
     private static final int RECOVERY_CODES = 10;
@@ -79,7 +80,8 @@ public class SecondFactors {
                 });
     }
 
-    /// The member's role; only that of a customer while staff have to set up a second factor first.
+    /// Returns the role for the member's access token. If staff must have a second factor, they get
+    /// only the customer's role until they have set one up.
     public Role roleOf(Member member) {
         return member.role() == Role.CUSTOMER || !settings.requiredForStaff() || isOn(member.id())
                 ? member.role()
@@ -90,7 +92,7 @@ public class SecondFactors {
         return find(id).filter(Factor::confirmed).isPresent();
     }
 
-    /// Not in force before [#confirm].
+    /// Creates a second factor, which takes effect only after [#confirm].
     ///
     /// @return the secret for the member's app
     /// @throws ProblemException `SECOND_FACTOR_ON`
@@ -221,7 +223,8 @@ public class SecondFactors {
     @SuppressWarnings("ArrayRecordComponent")
     private record Factor(byte[] secret, boolean confirmed) {}
 
-    /// @param requiredForStaff whether staff are customers only until they have a second factor
+    /// @param requiredForStaff whether staff have only a customer's rights until they have set up a
+    ///   second factor
     @ConfigurationProperties("winemall.second-factor")
     record SecondFactorSettings(@DefaultValue("false") boolean requiredForStaff) {}
 }

@@ -20,7 +20,8 @@ final class Totp {
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final int BASE_32_LENGTH = SECRET_BYTES * 8 / 5;
 
-    /// The clocks of phones are never exactly right.
+    /// Codes of the previous and the next time step are accepted too, because the clocks of phones
+    /// are never exactly right.
     private static final int STEPS_OFF_MAX = 1;
 
     private static final TimeBasedOneTimePasswordGenerator CODES =

@@ -13,11 +13,12 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The access tokens that have ended before their time. Each gateway reads the list every second.
+/// The access tokens that were revoked before they expired. Each gateway reads the list every
+/// second.
 @Component
 public class Revocations {
 
-    /// Longer than any access token lives, those for load tests included.
+    /// A revocation is kept for longer than any access token lives, including those for load tests.
     private static final Duration KEPT_FOR = Duration.ofMinutes(65);
 
     private final JdbcClient jdbc;

@@ -81,7 +81,8 @@ public class Sessions {
         return token;
     }
 
-    /// Exchanges a refresh token for its successor. A refusal commits, too: it may end the login.
+    /// Exchanges a refresh token for its successor. A refusal is returned and not thrown, because
+    /// the transaction must commit if it has ended the login.
     ///
     /// @param repeatable whether the login's last spent token still gets its successor for a while,
     ///   for clients that did not receive the response
@@ -235,15 +236,15 @@ public class Sessions {
                 .update();
     }
 
-    /// A statement of its own: the one that waited for the row's lock does not see what the other
-    /// transaction has inserted.
+    /// This needs a statement of its own, because the statement that waited for the row's lock does
+    /// not see what the other transaction has inserted.
     private boolean isUnspent(Secret token) {
         var found = find(token, "");
         return found != null && found.spentAt() == null;
     }
 
-    /// Derived from the token, so that a repeated request gets the same successor although no token
-    /// is stored in the clear.
+    /// The successor is derived from the token, so that a repeated request gets the same one
+    /// although no token is stored in the clear.
     private Secret successorOf(Secret token) {
         var bytes = secret.hmac(ServiceSecret.Purpose.REFRESH_TOKENS, token.value());
         return new Secret(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));

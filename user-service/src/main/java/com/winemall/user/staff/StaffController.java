@@ -122,7 +122,8 @@ class StaffController {
         if (body.role() == Role.CUSTOMER) {
             throw ProblemException.invalid("role", "must be CELLAR, SUPPORT or ADMIN");
         }
-        // Hashed before the transaction, which holds a database connection.
+        // The password is hashed before the transaction, so that no database connection is held
+        // meanwhile.
         var unknownPassword = passwords.hash(RandomToken.next());
         var member =
                 roles.invite(

@@ -84,7 +84,7 @@ class StaffRoles {
         return member;
     }
 
-    /// The member sets a password by the link for forgotten ones.
+    /// Creates an account with an unknown password. The member sets one through the password reset.
     private Member register(CustomerId invitedBy, EmailAddress email, String passwordHash) {
         var name = email.value().substring(0, email.value().indexOf('@'));
         var language = members.findOneById(invitedBy.value()).orElseThrow().locale();
@@ -111,7 +111,7 @@ class StaffRoles {
                         now));
     }
 
-    /// Gives an invited member the role. The link alone is not enough, nor is the login: a stranger
+    /// Gives an invited member the role. This takes both the link and the login, because a stranger
     /// may have created the account for an address that is not theirs.
     ///
     /// @throws ProblemException `INVALID_LINK`
@@ -155,7 +155,7 @@ class StaffRoles {
         return wasStaff || wasInvited;
     }
 
-    /// @param member has another role than `to`; locked, after [Administrators#lock()]
+    /// @param member must be locked, after [Administrators#lock()], and have another role than `to`
     private void change(Member member, Role to, CustomerId changedBy) {
         administrators.requireAnother(member);
         history.saveAndFlush(

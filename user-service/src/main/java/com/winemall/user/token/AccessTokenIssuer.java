@@ -44,7 +44,7 @@ public class AccessTokenIssuer {
         this.clock = clock;
     }
 
-    /// @param role may be less than the member's own
+    /// @param role may have fewer rights than the member's own role
     public AccessToken issue(Member member, Role role) {
         return issue(member, role, LIFETIME);
     }

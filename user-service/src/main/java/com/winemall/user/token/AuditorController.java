@@ -25,7 +25,7 @@ class AuditorController {
     private static final SecretSetting SETTING =
             new SecretSetting("winemall.auditor.secret", "this-auditor-is-for-the-local-mall-only");
 
-    /// As long as an audit may take.
+    /// The token lives for as long as an audit may take.
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
 
     private final byte @Nullable [] secretHash;

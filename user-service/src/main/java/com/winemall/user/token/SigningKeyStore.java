@@ -42,7 +42,7 @@ class SigningKeyStore implements SmartLifecycle {
     private static final String ALGORITHM = "RSA";
     private static final int BITS = 2048;
 
-    /// Before the web server's phase.
+    /// This phase starts before that of the web server.
     private static final int PHASE = 0;
 
     private final JdbcClient jdbc;
@@ -105,8 +105,9 @@ class SigningKeyStore implements SmartLifecycle {
                 new JWKSet(keys.stream().<JWK>map(SigningKey::published).toList()));
     }
 
-    /// The number of the key to create, if there is none to sign with. Determined once, before the
-    /// key is generated: if another instance is faster, the insert then finds its row.
+    /// Returns the generation of the key to create, or empty if there is a key to sign with. It is
+    /// determined before the key is generated, so that the insert conflicts if another instance is
+    /// faster.
     private Optional<Integer> nextGeneration() {
         return jdbc.sql(
                         """

@@ -18,12 +18,12 @@ class SesConfiguration {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    /// Without the SDK's retries: they would also repeat a request whose answer was lost. A mail is
-    /// retried from its row.
+    /// The SDK's retries are turned off, because they would also repeat a request whose answer was
+    /// lost. A mail is retried from its row instead.
     @Bean
     SesV2Client ses(SesSettings settings, MailSettings mails) {
-        // By default the JDK keeps five idle connections to a host. Most mails would need a new TLS
-        // handshake.
+        // By default the JDK keeps only five idle connections to a host, so most mails would need a
+        // new TLS handshake.
         System.setProperty("http.maxConnections", "256");
         var builder =
                 SesV2Client.builder()

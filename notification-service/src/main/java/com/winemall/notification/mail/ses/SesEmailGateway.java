@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.sesv2.model.SesV2Exception;
 @Component
 class SesEmailGateway implements EmailGateway {
 
-    /// The same in both copies of a mail that an operator sent again.
+    /// This header has the same value in both copies of a mail that an operator sent again.
     static final String MAIL_ID_HEADER = "X-WineMall-Mail-Id";
 
     private static final String UTF_8 = "UTF-8";
@@ -59,7 +59,8 @@ class SesEmailGateway implements EmailGateway {
         } catch (MessageRejectedException | BadRequestException e) {
             return new SendResult.Failed(reason(e, email));
         } catch (SesV2Exception e) {
-            // About the account or the moment, not about this mail.
+            // Other errors concern the account or are temporary, so the mail itself may succeed
+            // later.
             return new SendResult.Postponed(reason(e, email));
         } catch (SdkException e) {
             return transmission.hasStarted()
@@ -110,7 +111,7 @@ class SesEmailGateway implements EmailGateway {
         return Content.builder().data(text).charset(UTF_8).build();
     }
 
-    /// Without the recipient's address, which SES repeats in its messages.
+    /// Describes the error without the recipient's address, which SES repeats in its messages.
     private static String reason(SdkException e, Email email) {
         var message =
                 e instanceof SesV2Exception answer && answer.awsErrorDetails() != null

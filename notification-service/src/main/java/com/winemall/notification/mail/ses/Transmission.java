@@ -29,7 +29,7 @@ final class Transmission {
         return new ObservedClient(http);
     }
 
-    /// HTTP clients open the body when they are connected.
+    /// Notes when the body is opened, which HTTP clients do only once they are connected.
     private ContentStreamProvider observed(ContentStreamProvider body) {
         return () -> {
             started = true;

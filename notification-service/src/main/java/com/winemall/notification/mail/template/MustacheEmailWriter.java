@@ -122,7 +122,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         return text.toString();
     }
 
-    /// @param sentTo null when a mail is read in the shop
+    /// @param sentTo null when the mail is rendered for an operator to read
     private record Context(
             @Nullable String addressee,
             @Nullable String sentTo,

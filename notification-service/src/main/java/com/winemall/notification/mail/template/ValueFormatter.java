@@ -53,7 +53,8 @@ final class ValueFormatter implements Mustache.Formatter {
         };
     }
 
-    /// Rounded down, but not for the seconds that the message took.
+    /// Formats a duration in its largest fitting unit, rounded down. Thirty seconds are added
+    /// first, so that the time the message was under way does not turn 10 minutes into 9.
     private String words(Duration duration) {
         var about = duration.plusSeconds(30);
         if (about.toDays() >= 3) {

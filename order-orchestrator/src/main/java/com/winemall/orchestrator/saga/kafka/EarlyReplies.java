@@ -25,12 +25,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Replies whose saga does not exist. Commands leave only after the commit, but after a restore of
-/// the database Kafka may have replies to sagas that their events have yet to start again. Retrying
-/// them would block the replies to other sagas.
+/// Keeps replies whose saga does not exist yet. Normally that cannot happen, because commands are
+/// sent only after the commit. After a restore of the database, however, Kafka may deliver a reply
+/// before the event that starts its saga again. Retrying such a reply would block the replies to
+/// other sagas.
 ///
-/// They are stored, and sent to their topic again when their sagas exist. Those that are too old
-/// are sent, too, and become dead letters.
+/// The replies are stored, and sent to their topic again once their sagas exist. Replies that have
+/// waited too long are also sent again, and then become dead letters.
 @Component
 public class EarlyReplies implements DueRows {
 
@@ -121,7 +122,7 @@ public class EarlyReplies implements DueRows {
                 .list();
     }
 
-    /// With the original id and time.
+    /// Builds the Kafka record of a stored reply, with its original id and time.
     private ProducerRecord<String, byte[]> record(ResultSet row, int number) throws SQLException {
         return codec.encode(
                 Topics.ORCHESTRATOR_REPLIES.name(),

@@ -38,7 +38,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcSagaQueries implements SagaQueries {
 
-    /// By the name that `saga_log.message_type` has.
+    /// The message classes, by their name in `saga_log.message_type`.
     private static final Map<String, Class<? extends Message>> MESSAGES = messages();
 
     /// The sagas for which [com.winemall.orchestrator.saga.StuckReasons] has a reason. `due_at` of
@@ -68,7 +68,7 @@ class JdbcSagaQueries implements SagaQueries {
              or lower(order_placed ->> 'couponCode') = :text)
             """;
 
-    /// Coupon codes match as a whole, names of wines and notes in part.
+    /// A coupon code must match as a whole. For wine names and notes, a substring is enough.
     private static final String HAS_TEXT =
             """
             (lower(order_placed ->> 'couponCode') = :text
@@ -142,8 +142,8 @@ class JdbcSagaQueries implements SagaQueries {
             Search search, Instant now, @Nullable OrderId after, long offset, int size) {
         var where = where(search);
         if (search.text() != null || search.stuck() != null) {
-            // PostgreSQL would look for the few that match in all sagas, newest first. Reading them
-            // as they lie is faster.
+            // Without the subquery, PostgreSQL would walk through all sagas, newest first, to find
+            // the few that match. A sequential scan is faster.
             where = "where order_id = any(array(select order_id from saga " + where + "))";
         }
         if (after != null) {
@@ -212,7 +212,7 @@ class JdbcSagaQueries implements SagaQueries {
                 .list();
     }
 
-    /// With the parameters of [#STUCK].
+    /// Creates a statement and binds the parameters of [#STUCK].
     private StatementSpec statement(String sql, Instant now) {
         return jdbc.sql(sql)
                 .param("margin", times.margin().toMillis())

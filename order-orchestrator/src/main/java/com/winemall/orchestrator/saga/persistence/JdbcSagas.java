@@ -137,7 +137,7 @@ class JdbcSagas implements Sagas {
                 .update();
     }
 
-    /// With the parameters for all columns that change.
+    /// Creates a statement and binds the parameters for all columns that can change.
     private StatementSpec statement(String sql, Collection<Saga> sagas, Instant now) {
         return jdbc.sql(sql)
                 .param("now", utc(now))
@@ -152,7 +152,8 @@ class JdbcSagas implements Sagas {
                 .param("datas", texts(sagas, json::data));
     }
 
-    /// Without delivery addresses: the log is kept after its customer has left (ADR 40).
+    /// Removes delivery addresses from the messages, because the log is kept after the customer has
+    /// deleted the account (ADR 40).
     @Override
     public void append(List<Logged> entries) {
         if (entries.isEmpty()) {

@@ -67,7 +67,8 @@ class SagaJson {
                 row.getLong("version"));
     }
 
-    /// The column `data`. Stored sagas have these names.
+    /// The JSON in the column `data`. The fields cannot be renamed, because stored sagas use these
+    /// names.
     @JsonInclude(JsonInclude.Include.NON_NULL)
     private record Data(
             List<String> reached,

@@ -69,7 +69,8 @@ record SagaView(
     }
 
     /// @param name absent until stock is reserved
-    /// @param left of the quantity; absent unless bottles of the order were cancelled or refunded
+    /// @param left how much of the quantity remains; absent unless bottles of the order were
+    ///   cancelled or refunded
     @Schema(name = "SagaLine")
     record LineView(
             ProductId productId, int quantity, @Nullable String name, @Nullable Integer left) {

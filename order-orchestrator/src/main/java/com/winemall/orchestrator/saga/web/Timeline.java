@@ -56,7 +56,7 @@ final class Timeline {
     private final boolean isExtended;
     private final List<TimelineEntry> entries = new ArrayList<>();
 
-    /// The time of the log entry that is being told.
+    /// The time of the log entry that is being turned into a sentence.
     private Instant now = Instant.EPOCH;
 
     /// What the customer paid and has not got back, in minor units.
@@ -140,7 +140,8 @@ final class Timeline {
                             "PAYMENT",
                             CancelReason.STOCK_LOST,
                             texts.sentence("payment.stockLost"));
-            // Two steps may release the stock.
+            // The compensations of two steps may both give stock back, but the timeline shows only
+            // one entry.
             case StockReleased _, StockReturned _ -> {
                 if (!releaseTold) {
                     releaseTold = true;
@@ -181,7 +182,8 @@ final class Timeline {
                             CancelReason.PAYMENT_TIMEOUT,
                             texts.sentence("payment.timeout", time(it.dueAt())));
             case OrderCancelRequested request -> cancelRequested(request.reason());
-            // order-service repeats it until the stock is settled.
+            // order-service repeats this event until the stock is reduced, so each version is shown
+            // only once.
             case OrderReduced it -> {
                 if (toldReductions.add(it.version())) {
                     tellText("CANCELLATION", Outcome.DONE, removed(it));
@@ -212,7 +214,8 @@ final class Timeline {
             case OrderDelivered _ -> tell("SHIPMENT", Outcome.DONE, "shipment.delivered");
             case OrderRefunded it -> {
                 paid -= it.amount();
-                // Two refunds of the same amount are two entries.
+                // Refunds are told apart by version, because two refunds of the same amount have
+                // the same text.
                 if (toldRefunds.add(it.version())) {
                     entries.add(
                             withAmount("PAYMENT", Outcome.ENDED, "payment.refunded", it.amount()));
@@ -240,7 +243,8 @@ final class Timeline {
         var key =
                 switch (reason) {
                     case CUSTOMER_REQUEST -> "reason.CUSTOMER_REQUEST";
-                    // Otherwise order-service could not capture the payment.
+                    // The order is overdue if it was not collected in time, or if order-service
+                    // could not capture the payment.
                     case OVERDUE -> wasReady ? "pickup.missed" : "payment.expired";
                     case OPERATOR,
                             STOCK_OUT,
@@ -261,7 +265,8 @@ final class Timeline {
             var dueAt = Objects.requireNonNull(saga.paymentDueAt(), "completed without a deadline");
             long total = saga.total();
             if (total > 0) {
-                // The saga knows only the latest deadline, which did not hold then.
+                // The saga stores only the latest deadline. After an extension that is not the
+                // deadline which applied at this entry, so the sentence names none.
                 var detail =
                         isExtended
                                 ? texts.sentence("payment.dueBefore", texts.money(total))
@@ -311,7 +316,8 @@ final class Timeline {
         return texts.time(at, now);
     }
 
-    /// Only the first reason cancels the order.
+    /// Shows only the first reason for a cancellation, because that is the one that ended the
+    /// order.
     private void tellCancellation(String step, CancelReason reason, String detail) {
         if (!cancellationTold) {
             cancellationTold = true;

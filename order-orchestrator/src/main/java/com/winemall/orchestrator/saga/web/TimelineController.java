@@ -55,7 +55,7 @@ class TimelineController {
                                 SagaProblem.ORDER_NOT_FOUND, "You have no order " + id + "."));
     }
 
-    /// Reads the log first: the saga has everything then that its last entry tells.
+    /// Reads the log before the saga, so that the saga is at least as new as the last log entry.
     private List<TimelineEntry> timeline(OrderId orderId, TimelineTexts texts) {
         var log = queries.log(orderId);
         return Timeline.of(queries.find(orderId).orElseThrow().saga(), log, texts);

@@ -17,7 +17,7 @@ final class TimelineTexts {
     private final ShopCurrency currency;
     private final ResourceBundle sentences;
 
-    /// @param locale English, or the sentences are Korean
+    /// @param locale English gives English sentences; any other language gives Korean ones
     TimelineTexts(Locale locale, ZoneId zone, ShopCurrency currency) {
         this.locale =
                 locale.getLanguage().equals(Locale.ENGLISH.getLanguage())

@@ -33,7 +33,7 @@ class JdbcAllotments {
         this.jdbc = jdbc;
     }
 
-    /// To be called with the stock locked.
+    /// The caller must have locked the stock.
     List<Allotment> of(Set<EventId> events) {
         if (events.isEmpty()) {
             return List.of();

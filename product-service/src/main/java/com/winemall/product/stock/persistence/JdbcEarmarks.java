@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `stock_earmark`. To be used with the stock locked.
+/// The table `stock_earmark`. The caller must have locked the stock.
 @Repository
 class JdbcEarmarks {
 

@@ -136,7 +136,7 @@ class StockController {
     }
 
     /// @param reference unique for a receipt; the same one again has no effect
-    /// @param eventId the sale event that the units are meant for
+    /// @param eventId the sale that the units are meant for
     @Schema(name = "StockReceipt")
     record Receipt(
             @NotNull @Min(1) @Max(1_000_000) Integer quantity,

@@ -99,8 +99,8 @@ class StockQueries {
         return PageOf.of(movements, paging, total);
     }
 
-    /// @param held by unexpired holds and the allotments of sale events
-    /// @param allotted units that planned and open sale events have left to sell
+    /// @param held by unexpired holds and the allotments of sales
+    /// @param allotted units that planned and open sales have left to sell
     /// @param movementsTotal sum of the ledger, which on hand has to equal
     /// @param drift difference between the counters and the ledger and holds; anything but 0 is a
     ///   defect
