@@ -150,7 +150,7 @@ class StaffRoles {
         if (wasStaff) {
             change(member, Role.CUSTOMER, removedBy);
         }
-        invitations.deleteByInvitedBy(id.value());
+        
         boolean wasInvited = invitations.deleteByCustomerId(id.value()) > 0;
         return wasStaff || wasInvited;
     }
@@ -169,7 +169,9 @@ class StaffRoles {
         if (member.role() != Role.CUSTOMER) {
             revocations.revoke(member.id(), member.version());
         }
-        member.changeRole(to);
+        // Only administrators invite, so these invitations end with that role.
+invitations.deleteByInvitedBy(member.id().value());
+member.changeRole(to);
         members.saveAndFlush(member);
         // Staff log in with their password.
         sessions.endAllFromProviders(member.id());

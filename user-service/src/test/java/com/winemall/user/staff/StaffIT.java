@@ -210,6 +210,18 @@ class StaffIT {
     }
 
     @Test
+    void the_invitations_of_an_administrator_end_with_a_lesser_role() {
+        var former = anAdministrator();
+        var member = api.aMember();
+        api.post("/api/staff", Map.of("email", member.email(), "role", "ADMIN"), former.bearer());
+        var token = events.tokens(member.id()).getLast();
+
+        invite(former.email(), "SUPPORT");
+
+        assertThat(accept(member, token).outcome()).isEqualTo("400 INVALID_LINK");
+    }
+
+    @Test
     void removing_a_role_or_an_invitation_twice_has_one_effect() {
         var member = api.aMember();
         invite(member.email(), "CELLAR");
