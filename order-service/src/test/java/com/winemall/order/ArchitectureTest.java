@@ -72,7 +72,10 @@ class ArchitectureTest {
                                             "org.springframework.validation.annotation")
                                     .or(
                                             JavaClass.Predicates.belongToAnyOf(
-                                                    Grade.class, Lottery.class, Wave.class, Wave.Kept.class)));
+                                                    Grade.class,
+                                                    Lottery.class,
+                                                    Wave.class,
+                                                    Wave.Kept.class)));
 
     @ArchTest
     static final ArchRule ONLY_ORDER_BATCHES_WRITES_ORDERS =

@@ -70,9 +70,13 @@ public class RunSaleHandler {
                                 : outcome);
     }
 
-    /// A sale that is over refuses each change because of its status, even one that is invalid, too.
-    private static Function<LockedSale, Optional<Refusal>> replanning(Function<Sale, SalePlan> change) {
-        return locked -> locked.replan(locked.isOver() ? locked.current().plan() : change.apply(locked.current()));
+    /// A sale that is over refuses each change because of its status, even one that is invalid,
+    /// too.
+    private static Function<LockedSale, Optional<Refusal>> replanning(
+            Function<Sale, SalePlan> change) {
+        return locked ->
+                locked.replan(
+                        locked.isOver() ? locked.current().plan() : change.apply(locked.current()));
     }
 
     /// Waits for product-service's answer to a change. If the change asked for more units, it is
@@ -88,10 +92,7 @@ public class RunSaleHandler {
                         it -> it.growsTo() == null || it.plan().quantity() >= wanted,
                         STOCK_TIMEOUT);
         if (sale.plan().quantity() >= wanted || sale.status().isOver()) {
-            return command(
-                            sale.id(),
-                            "sale grown", replanning(change))
-                    .orElseThrow();
+            return command(sale.id(), "sale grown", replanning(change)).orElseThrow();
         }
         return withoutUnits(sale);
     }
@@ -123,7 +124,8 @@ public class RunSaleHandler {
 
     private static Outcome withoutUnits(Sale sale) {
         var available = sale.available();
-        return available == null || sale.awaitsUnits() ? new Outcome.NoAnswer(sale)
+        return available == null || sale.awaitsUnits()
+                ? new Outcome.NoAnswer(sale)
                 : new Outcome.NotEnoughStock(sale, available);
     }
 

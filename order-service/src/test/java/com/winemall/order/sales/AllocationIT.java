@@ -151,13 +151,21 @@ class AllocationIT {
     void staff_wait_for_a_customer_who_is_taking_a_share(@Autowired SaleChanges changes) {
         plan(4, "");
         list(kim, 2);
-        var isWaiting = jdbc.sql("select exists (select from pg_locks where classid = 151 and not granted)");
+        var isWaiting =
+                jdbc.sql(
+                        "select exists (select from pg_locks where classid = 151 and not granted)");
 
-        var closing = changes.changeShare(id, kim.id(), _ -> {
-            var request = CompletableFuture.supplyAsync(() -> merchant.command(id, "close"));
-            await().until(() -> isWaiting.query(Boolean.class).single());
-            return request;
-        });
+        var closing =
+                changes.changeShare(
+                        id,
+                        kim.id(),
+                        _ -> {
+                            var request =
+                                    CompletableFuture.supplyAsync(
+                                            () -> merchant.command(id, "close"));
+                            await().until(() -> isWaiting.query(Boolean.class).single());
+                            return request;
+                        });
 
         assertThat(closing.orElseThrow().join().text("status")).isEqualTo("CLOSED");
     }

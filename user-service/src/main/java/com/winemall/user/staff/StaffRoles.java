@@ -150,7 +150,7 @@ class StaffRoles {
         if (wasStaff) {
             change(member, Role.CUSTOMER, removedBy);
         }
-        
+
         boolean wasInvited = invitations.deleteByCustomerId(id.value()) > 0;
         return wasStaff || wasInvited;
     }
@@ -170,8 +170,8 @@ class StaffRoles {
             revocations.revoke(member.id(), member.version());
         }
         // Only administrators invite, so these invitations end with that role.
-invitations.deleteByInvitedBy(member.id().value());
-member.changeRole(to);
+        invitations.deleteByInvitedBy(member.id().value());
+        member.changeRole(to);
         members.saveAndFlush(member);
         // Staff log in with their password.
         sessions.endAllFromProviders(member.id());

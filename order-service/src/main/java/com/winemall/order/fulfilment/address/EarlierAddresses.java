@@ -56,8 +56,10 @@ class EarlierAddresses {
         if (named == null) {
             return false;
         }
-        // The foreign key locks each order, and all transactions lock orders in the order of their ids.
-deliveries.reversed().stream().filter(it -> it.address().equals(named.address()))
+        // The foreign key locks each order, and all transactions lock orders in the order of their
+        // ids.
+        deliveries.reversed().stream()
+                .filter(it -> it.address().equals(named.address()))
                 .forEach(it -> forgotten.add(it.orderId().value(), customer.value()));
         return true;
     }

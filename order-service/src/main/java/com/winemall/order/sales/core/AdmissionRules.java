@@ -44,10 +44,10 @@ sealed interface AdmissionRules permits PoolRules, ListRules {
     boolean awaitsOrders();
 
     /// Returns the units that could be kept for staff or transferred. The rest of a release always
-/// goes back to the stock.
-default int free() {
-return 0;
-}
+    /// goes back to the stock.
+    default int free() {
+        return 0;
+    }
 
     /// product-service has taken the rest back.
     default void returned(int units) {}

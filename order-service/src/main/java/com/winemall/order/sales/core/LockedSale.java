@@ -177,10 +177,10 @@ public final class LockedSale {
             return Optional.of(new Refusal.IsTransferTarget());
         }
         if (cancellation != null && !cancellation.isFinished()) {
-// Its customers have yet to be told.
-return Optional.of(new Refusal.StillOpen());
-}
-var refusal = admission.withdraw(staff);
+            // Its customers have yet to be told.
+            return Optional.of(new Refusal.StillOpen());
+        }
+        var refusal = admission.withdraw(staff);
         if (refusal.isEmpty()) {
             deletedAt = now;
             if (!hasReturnedUnits()) {
@@ -194,11 +194,12 @@ var refusal = admission.withdraw(staff);
     /// Chooses where the units go that neither admissions nor wishes have taken.
     public Optional<Refusal> choose(Leftover next) {
         if (hasReturnedUnits()) {
-return Refusal.wrongStatus("The rest has left the sale");
-}
-if (cancellation != null) {
-return Refusal.wrongStatus("The sale was called off, so its rest goes back to the stock");
-}
+            return Refusal.wrongStatus("The rest has left the sale");
+        }
+        if (cancellation != null) {
+            return Refusal.wrongStatus(
+                    "The sale was called off, so its rest goes back to the stock");
+        }
         leftover = next;
         reconsiderKeptUnits();
         return Optional.empty();
@@ -409,8 +410,8 @@ return Refusal.wrongStatus("The sale was called off, so its rest goes back to th
     private void allotted(long price) {
         plan = plan.pricedAt(price);
         status = SaleStatus.OPEN;
-available = null;
-admission.allotted();
+        available = null;
+        admission.allotted();
         keepOpen();
     }
 
@@ -453,7 +454,7 @@ admission.allotted();
 
     private void allot() {
         status = SaleStatus.ALLOTTING;
-requests++;
+        requests++;
         ask(allotStock());
     }
 

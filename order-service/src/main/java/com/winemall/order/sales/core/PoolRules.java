@@ -98,8 +98,6 @@ final class PoolRules implements AdmissionRules {
         return sale.records.hasUndecidedOrders();
     }
 
-    
-
     /// Redis may have admissions that the database does not know yet.
     @Override
     public Optional<Refusal> withdraw(String staff) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param opensAt the actual start, which an operator may bring forward
 /// @param requests how often it has asked product-service for units; part of each command's id
 /// @param growsTo the larger quantity that it has asked for, until product-service has answered
-/// @param available the units that product-service had for it at its last answer. It is absent until
-///   a new plan is answered, and once the units are allotted
+/// @param available the units that product-service had for it at its last answer. It is absent
+///   until a new plan is answered, and once the units are allotted
 /// @param dueAt when [LockedSale#handleDue] has something to do next
 /// @param deletedAt absent unless it was planned by mistake, and is hidden (ADR 50)
 public record Sale(

@@ -117,9 +117,9 @@ class JdbcSales implements Sales {
     private static final String SELECT = "select " + TABLE.names() + " from sale ";
 
     /// The first key of the advisory locks on the lists of allocations.
-private static final int LIST_LOCKS = 151;
+    private static final int LIST_LOCKS = 151;
 
-private final JdbcClient jdbc;
+    private final JdbcClient jdbc;
     private final JdbcAllocations allocations;
     private final JdbcWishes wishes;
 
@@ -147,21 +147,28 @@ private final JdbcClient jdbc;
 
     @Override
     public List<Sale> lock(Set<EventId> ids) {
-        return excludingShares(jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update").param("ids", texts(ids, EventId::value)).query(JdbcSales::sale).list());
+        return excludingShares(
+                jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update")
+                        .param("ids", texts(ids, EventId::value))
+                        .query(JdbcSales::sale)
+                        .list());
     }
 
     @Override
     public List<Sale> lockDue(Instant now, int max) {
-var due = jdbc.sql(
-                        SELECT
-                                + """
-                                where least(due_at, cancellation_due_at) <= :now
-                                order by least(due_at, cancellation_due_at)
-                                limit :max
-                                for no key update skip locked
-                                """)
-                .param("now", utc(now))
-                .param("max", max).query(JdbcSales::sale).list();
+        var due =
+                jdbc.sql(
+                                SELECT
+                                        + """
+                                        where least(due_at, cancellation_due_at) <= :now
+                                        order by least(due_at, cancellation_due_at)
+                                        limit :max
+                                        for no key update skip locked
+                                        """)
+                        .param("now", utc(now))
+                        .param("max", max)
+                        .query(JdbcSales::sale)
+                        .list();
         return excludingShares(due);
     }
 
@@ -169,19 +176,25 @@ var due = jdbc.sql(
     /// waiting. An advisory lock does this, because its queue is fair: a row that is locked `for
     /// share` again and again would keep staff and the timer out for ever.
     private List<Sale> excludingShares(List<Sale> locked) {
-        locked.stream().filter(sale -> !sale.isRelease()).forEach(sale -> lockList("pg_advisory_xact_lock", sale.id()));
+        locked.stream()
+                .filter(sale -> !sale.isRelease())
+                .forEach(sale -> lockList("pg_advisory_xact_lock", sale.id()));
         return locked;
     }
 
     private void lockList(String function, EventId id) {
-        jdbc.sql("select %s(:space, :id)".formatted(function)).param("space", LIST_LOCKS).param("id", id.value().hashCode()).query((_, _) -> true).list();
+        jdbc.sql("select %s(:space, :id)".formatted(function))
+                .param("space", LIST_LOCKS)
+                .param("id", id.value().hashCode())
+                .query((_, _) -> true)
+                .list();
     }
 
     @Override
     public Optional<Sale> lockShare(EventId id, CustomerId customer) {
         lockList("pg_advisory_xact_lock_shared", id);
-allocations.lockShare(id, customer);
-return find(id);
+        allocations.lockShare(id, customer);
+        return find(id);
     }
 
     @Override

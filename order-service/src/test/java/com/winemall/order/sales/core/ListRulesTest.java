@@ -241,8 +241,8 @@ class ListRulesTest {
     @Test
     void a_cancelled_allocation_grants_and_gives_nothing_and_its_rest_goes_on_sale() {
         stored.then(it -> it.choose(FOR_STAFF)).list(Map.of(KIM, 1, LEE, 1));
-wish(KIM, 2);
-take(LEE, 1);
+        wish(KIM, 2);
+        take(LEE, 1);
 
         stored.then(it -> it.cancel("Corked."));
 
@@ -250,9 +250,9 @@ take(LEE, 1);
         assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF)))
                 .isInstanceOf(Placing.Refused.class);
         assertThat(stored.<Optional<Refusal>>change(it -> it.choose(FOR_STAFF))).isPresent();
-stored.states.put(stored.orders.getFirst().id(), Draw.State.ENDED);
-assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
-assertThat(stored.orders).hasSize(1);
+        stored.states.put(stored.orders.getFirst().id(), Draw.State.ENDED);
+        assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
+        assertThat(stored.orders).hasSize(1);
         assertThat(stored.notices).doesNotHaveAnyElementsOfTypes(WishNotGranted.class);
     }
 
@@ -261,7 +261,8 @@ assertThat(stored.orders).hasSize(1);
         stored.list(Map.of(KIM, 1));
         stored.then(it -> it.cancel("Corked."));
 
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).contains(new Refusal.StillOpen());
+        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+                .contains(new Refusal.StillOpen());
         assertThat(stored.tick().<Optional<Refusal>>change(it -> it.delete(STAFF))).isEmpty();
     }
 

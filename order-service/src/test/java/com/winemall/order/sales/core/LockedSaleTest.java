@@ -83,7 +83,7 @@ class LockedSaleTest {
         assertThat(stored.sale.dueAt()).isEqualTo(stored.now.plusSeconds(30));
         assertThat(stored.whenDue().last(AllotStock.class).commandId())
                 .isNotEqualTo(first.commandId());
-assertThat(stored.sale.missing()).as("during the retry").isEqualTo(1);
+        assertThat(stored.sale.missing()).as("during the retry").isEqualTo(1);
         assertThat(
                         stored.<Boolean>change(
                                 it -> it.apply(new AllotmentRejected(first.commandId(), ID, 5, 4))))
@@ -199,7 +199,9 @@ assertThat(stored.sale.missing()).as("during the retry").isEqualTo(1);
 
         assertThat(stored.cancellable).isEmpty();
         assertThat(stored.notices).extracting(QueueEvent::customerId).containsExactly(KIM, LEE);
-        assertThat(stored.sale.cancellation()).as("while an order is being paid").matches(it -> it != null && !it.isFinished());
+        assertThat(stored.sale.cancellation())
+                .as("while an order is being paid")
+                .matches(it -> it != null && !it.isFinished());
 
         stored.openOrders = 0;
         stored.then(it -> it.cancel("Once more.")).tick();
