@@ -25,13 +25,13 @@
     <module>libs/service-starter</module>
     <module>libs/first-come</module>
     <module>libs/spreadsheets</module>
-    <!-- Its tests take longest, so a parallel build starts it before coupon-service. -->
+    <!-- A parallel build starts the services in this order, so those with the longest tests come first. -->
     <module>order-service</module>
     <module>product-service</module>
     <module>user-service</module>
-    <module>coupon-service</module>
-    <module>order-orchestrator</module>
     <module>notification-service</module>
+    <module>order-orchestrator</module>
+    <module>coupon-service</module>
     <module>simulation</module>
     <module>pages</module>
     <module>gateway</module>

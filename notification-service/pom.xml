@@ -77,6 +77,20 @@
       <artifactId>service-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Nothing of it is used. It makes a parallel build start order-service first, whose tests take longest. -->
+      <groupId>com.winemall</groupId>
+      <artifactId>first-come</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

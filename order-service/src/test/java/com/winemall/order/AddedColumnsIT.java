@@ -10,11 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// Requests and outcomes while a newer version's migration adds columns.
 @OrderServiceTest
+@Tag("nightly")
 class AddedColumnsIT {
 
     private static final ProductId WINE = new ProductId(UUID.randomUUID());

@@ -34,12 +34,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /// Commands and requests while a newer version's migration adds columns.
 @ServiceTest
+@Tag("nightly")
 class AddedColumnsIT {
 
     private static final int MANY = 100_000;

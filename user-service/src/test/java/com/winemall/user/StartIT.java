@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.NeedsBackends;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -15,6 +16,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /// What the service does not start with, anywhere but in the local mall.
 @NeedsBackends
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("nightly")
 class StartIT {
 
     @Test
