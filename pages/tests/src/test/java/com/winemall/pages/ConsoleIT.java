@@ -96,9 +96,18 @@ class ConsoleIT {
         assertThat(shop.refused).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"ko, LIGHT", "en, DARK"})
-    void every_page_is_accessible_and_fits_a_phone(String language, ColorScheme scheme, Page page) {
+    @Test
+    void every_page_is_accessible_and_fits_a_phone(Page page) {
+        checkEveryPage("ko", ColorScheme.LIGHT, page);
+    }
+
+    @Test
+    @Tag("nightly")
+    void every_page_is_also_accessible_in_english_and_in_the_dark(Page page) {
+        checkEveryPage("en", ColorScheme.DARK, page);
+    }
+
+    private void checkEveryPage(String language, ColorScheme scheme, Page page) {
         logIn(page, address);
 
         var faults = Accessibility.faults(page, address, PAGES, language, scheme);

@@ -25,8 +25,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /// The storefront in a real browser.
@@ -80,9 +78,18 @@ class StorefrontIT {
         shop.open();
     }
 
-    @ParameterizedTest
-    @CsvSource({"ko, LIGHT", "en, DARK"})
-    void every_page_is_accessible_and_fits_a_phone(String language, ColorScheme scheme, Page page) {
+    @Test
+    void every_page_is_accessible_and_fits_a_phone(Page page) {
+        checkEveryPage("ko", ColorScheme.LIGHT, page);
+    }
+
+    @Test
+    @Tag("nightly")
+    void every_page_is_also_accessible_in_english_and_in_the_dark(Page page) {
+        checkEveryPage("en", ColorScheme.DARK, page);
+    }
+
+    private void checkEveryPage(String language, ColorScheme scheme, Page page) {
         logIn(page);
 
         var faults = Accessibility.faults(page, address, PAGES, language, scheme);
