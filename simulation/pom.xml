@@ -98,7 +98,6 @@
                     <class>com.winemall.product.stock.Allotments</class>
                     <class>com.winemall.product.stock.Earmark</class>
                     <class>com.winemall.product.stock.Earmarks</class>
-                    <class>com.winemall.product.stock.EventStock</class>
                     <class>com.winemall.product.stock.Hold</class>
                     <class>com.winemall.product.stock.Hold$*</class>
                     <class>com.winemall.product.stock.OrderHolds</class>
@@ -141,7 +140,7 @@
                     <format>HTML</format>
                     <format>CSV</format>
                   </outputFormats>
-                  <mutationThreshold>80</mutationThreshold>
+                  <mutationThreshold>90</mutationThreshold>
                 </configuration>
               </execution>
             </executions>
