@@ -118,15 +118,15 @@ public class RunSaleHandler {
             return withoutUnits(sale);
         }
         return clock.instant().isBefore(sale.opensAt())
-                ? new Outcome.NoAnswer(sale)
+                ? new Outcome.NoAnswer()
                 : new Outcome.Done(sale);
     }
 
     private static Outcome withoutUnits(Sale sale) {
         var available = sale.available();
         return available == null || sale.awaitsUnits()
-                ? new Outcome.NoAnswer(sale)
-                : new Outcome.NotEnoughStock(sale, available);
+                ? new Outcome.NoAnswer()
+                : new Outcome.NotEnoughStock(available);
     }
 
     public Optional<Outcome> close(EventId id) {
@@ -228,9 +228,9 @@ public class RunSaleHandler {
         record Refused(Sale sale, Refusal why) implements Outcome {}
 
         /// @param available the units that the sale could have in all
-        record NotEnoughStock(Sale sale, int available) implements Outcome {}
+        record NotEnoughStock(int available) implements Outcome {}
 
         /// product-service has not answered yet. The sale opens or grows when it does.
-        record NoAnswer(Sale sale) implements Outcome {}
+        record NoAnswer() implements Outcome {}
     }
 }

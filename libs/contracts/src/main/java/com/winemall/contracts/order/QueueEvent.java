@@ -14,7 +14,7 @@ public sealed interface QueueEvent extends Message {
     CustomerId customerId();
 
     /// The number with which the customer joined the queue. A customer who joins again gets a new
-    /// one. For an allocation, the number of its last log entry.
+    /// one. An allocation counts its notices, and gives each one the next number.
     long ticket();
 
     String eventName();

@@ -514,7 +514,7 @@ public final class LockedSale {
 
     /// Returns whether the sale was closed or its end has passed, even if the timer is late.
     public boolean isOver() {
-        return status.isOver() || !now.isBefore(plan.endsAt());
+        return current().isOver(now);
     }
 
     private boolean hasReturnedUnits() {

@@ -68,6 +68,11 @@ public record Sale(
                 || (status == SaleStatus.SCHEDULED && available == null);
     }
 
+    /// Returns whether the sale was closed or its end has passed, even if the timer is late.
+    public boolean isOver(Instant now) {
+        return status.isOver() || !now.isBefore(plan.endsAt());
+    }
+
     public boolean isRelease() {
         return kind == SaleKind.RELEASE;
     }

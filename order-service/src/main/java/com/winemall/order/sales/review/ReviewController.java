@@ -1,7 +1,6 @@
 package com.winemall.order.sales.review;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
@@ -9,8 +8,7 @@ import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.web.OrderProblem;
-import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.web.SaleProblem;
+import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
@@ -41,19 +39,19 @@ class ReviewController {
     private static final Logger log = LoggerFactory.getLogger(ReviewController.class);
 
     private final Reviews reviews;
-    private final SaleCache releases;
+    private final KnownSales known;
     private final Orders orders;
     private final OrderBatches batches;
     private final Members members;
 
     ReviewController(
             Reviews reviews,
-            SaleCache releases,
+            KnownSales known,
             Orders orders,
             OrderBatches batches,
             Members members) {
         this.reviews = reviews;
-        this.releases = releases;
+        this.known = known;
         this.orders = orders;
         this.batches = batches;
         this.members = members;
@@ -63,9 +61,7 @@ class ReviewController {
     @Operation(summary = "List the groups of related orders of a release")
     @GetMapping("/api/events/{id}/reviews")
     List<ReviewGroup> groups(@PathVariable UUID id, HttpServletRequest request) {
-        var release =
-                releases.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
-        var rows = reviews.of(release.id());
+        var rows = reviews.of(known.release(id).id());
         var found =
                 orders
                         .findAll(

@@ -28,7 +28,7 @@ public class KnownSales {
     }
 
     /// Needs no database while the release is cached.
-    Sale release(UUID id) {
+    public Sale release(UUID id) {
         return cache.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
     }
 

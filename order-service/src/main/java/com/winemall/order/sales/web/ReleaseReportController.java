@@ -1,12 +1,10 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.contracts.EventId;
 import com.winemall.firstcome.AdmissionLog;
 import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.PoolAudit;
 import com.winemall.firstcome.PoolAudits;
 import com.winemall.firstcome.Statistics;
-import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.entry.EntryHistory;
@@ -40,7 +38,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @RequestMapping("/api/events")
 class ReleaseReportController {
 
-    private final SaleCache cache;
+    private final KnownSales known;
     private final Statistics statistics;
     private final PoolAudits audits;
     private final AdmissionLog admissions;
@@ -48,13 +46,13 @@ class ReleaseReportController {
     private final EntryHistory history;
 
     ReleaseReportController(
-            SaleCache cache,
+            KnownSales known,
             Statistics statistics,
             PoolAudits audits,
             AdmissionLog admissions,
             AdmissionReceipts receipts,
             EntryHistory history) {
-        this.cache = cache;
+        this.known = known;
         this.statistics = statistics;
         this.audits = audits;
         this.admissions = admissions;
@@ -66,14 +64,14 @@ class ReleaseReportController {
     @SecurityRequirements
     @GetMapping("/{id}/statistics")
     StatisticsView statistics(@PathVariable UUID id) {
-        find(id);
+        known.release(id);
         return StatisticsView.of(statistics.of(id));
     }
 
     @Operation(summary = "Compare a release in Redis and in the database")
     @GetMapping("/{id}/audit")
     AuditView audit(@PathVariable UUID id) {
-        find(id);
+        known.release(id);
         return audits.audit(id)
                 .map(AuditView::of)
                 .orElseThrow(() ->
@@ -86,7 +84,7 @@ class ReleaseReportController {
     @SecurityRequirements
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id) {
-        if (!isComplete(find(id))) {
+        if (!isComplete(known.release(id))) {
             throw new ProblemException(
                     SaleProblem.WRONG_STATUS,
                     "The admission log is available after the event has closed");
@@ -115,7 +113,7 @@ class ReleaseReportController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable EntryOutcome outcome,
             @Valid Paging paging) {
-        var release = find(id).id();
+        var release = known.release(id).id();
         return PageOf.of(
                 history.page(release, outcome, paging),
                 paging,
@@ -125,13 +123,9 @@ class ReleaseReportController {
     @Operation(summary = "List the customers whose bottles are set aside and not paid for")
     @GetMapping("/{id}/holders")
     PageOf<Holder> holders(@PathVariable UUID id, @Valid Paging paging) {
-        var release = find(id).id();
+        var release = known.release(id).id();
         return PageOf.of(
                 history.holders(release, paging), paging, () -> history.countHolders(release));
-    }
-
-    private Sale find(UUID id) {
-        return cache.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     /// @param drift difference between Redis and the database in units; 0 unless something is wrong

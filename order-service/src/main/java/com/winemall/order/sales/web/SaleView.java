@@ -9,7 +9,6 @@ import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.SaleStatus;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +76,7 @@ record SaleView(
     /// @param unitsInOrders is called only if the allocation has not ended
     static SaleView ofAllocation(
             Sale allocation, IntSupplier unitsInOrders, Duration paymentWindow, Instant now) {
-        if (allocation.status().isOver() || !now.isBefore(allocation.plan().endsAt())) {
+        if (allocation.isOver(now)) {
             return withoutPool(allocation, Status.CLOSED, 0, null, paymentWindow, now);
         }
         return withoutPool(
@@ -136,7 +135,7 @@ record SaleView(
     }
 
     private static Status status(Sale release, PoolView pool, Instant now) {
-        if (release.status() != SaleStatus.OPEN || !now.isBefore(release.plan().endsAt())) {
+        if (release.isOver(now)) {
             return Status.CLOSED;
         }
         if (pool.state() == PoolState.PAUSED) {

@@ -84,7 +84,7 @@ public class SaleViews {
         return switch (outcome.orElseThrow(() -> SaleProblem.notFound(id))) {
             case Outcome.Done(var sale) -> sale;
             case Outcome.Refused(var sale, var why) -> throw problem(sale, why);
-            case Outcome.NotEnoughStock(_, var available) ->
+            case Outcome.NotEnoughStock(var available) ->
                     throw new ProblemException(
                             SaleProblem.NOT_ENOUGH_STOCK,
                             "The sale can have %d units in all".formatted(available),
