@@ -30,7 +30,8 @@ alter table sale
     add constraint sale_status_is_known check (status in
         ('SCHEDULED', 'ALLOTTING', 'OPEN', 'CLOSING', 'SETTLED', 'KEPT', 'RETURNING', 'CLOSED')),
     -- An allocation that is closed before its start begins and ends at that moment.
-    add constraint sale_times_are_in_order check (opens_at <= starts_at and starts_at <= ends_at),
+    add constraint sale_times_are_in_order check (opens_at <= starts_at
+        and (starts_at < ends_at or kind = 'ALLOCATION' and starts_at = ends_at)),
     add constraint sale_transfer_names_a_release
         check ((leftover = 'RELEASE') = (transfer_to is not null)),
     add constraint sale_cancellation_is_whole

@@ -99,9 +99,10 @@ class SaleInvariants {
                 where not coalesce(
                           case coalesce(place.state, 'NONE')
                               -- It grants a wish, or was refused when it should.
-                              when 'NONE' then is_ended
+                              when 'NONE' then is_ended and ordered.status <> 'TIMEOUT'
                                   or exists (select from wish where order_id = ordered.id)
-                              when 'ADMITTED' then is_unpaid or is_ended and has_units
+                              when 'ADMITTED' then is_unpaid and ordered.status <> 'RESERVED'
+                          or is_ended and has_units
                               when 'SOLD' then not is_unpaid and not is_ended or is_cancelled and has_units
                               when 'RELEASED' then is_ended
                           end, false)
