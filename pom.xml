@@ -92,6 +92,7 @@
     <poi.version>6.0.1</poi.version>
     <portone.version>0.24.0</portone.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
+    <subethasmtp.version>7.2.0</subethasmtp.version>
 
     <!-- checks -->
     <error-prone.version>2.49.0</error-prone.version>
@@ -354,7 +355,7 @@
         <version>${fastexcel.version}</version>
       </dependency>
       <dependency>
-        <!-- Reads the workbooks of carriers, and in tests our own. -->
+        <!-- Reads the workbooks that staff upload, and in tests our own. -->
         <groupId>org.apache.poi</groupId>
         <artifactId>poi-ooxml</artifactId>
         <version>${poi.version}</version>
@@ -653,11 +654,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- What "mvn verify" leaves to .ci/run: crashing processes, the browser, the whole mall. -->
+      <!-- For .ci/run: the tests of "mvn verify" and the slow ones, in one run, so that each service starts only once. -->
       <id>slow</id>
       <properties>
-        <groups>slow &amp; !smoke &amp; !nightly &amp; !timing</groups>
-        <spotless.check.skip>true</spotless.check.skip>
+        <groups>!nightly &amp; !timing</groups>
       </properties>
     </profile>
     <profile>
@@ -694,7 +694,7 @@
       </build>
     </profile>
     <profile>
-      <!-- google-java-format does not run in a Maven on JDK 17, and Error Prone would start anew twice for each module. -->
+      <!-- google-java-format does not run in a Maven on JDK 17, and Error Prone would start anew for each module. It leaves the tests out, because that saves minutes. -->
       <id>more-checks</id>
       <activation>
         <jdk>[21,)</jdk>
@@ -710,14 +710,6 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Parameters,picocli.CommandLine.Spec -Xep:RequireExplicitNullMarking:ERROR -Xep:MissingSummary:OFF</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:MissingSummary:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

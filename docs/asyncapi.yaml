@@ -40,6 +40,16 @@ channels:
         $ref: "#/components/messages/ShipmentWithdrawn"
       OrderDelivered:
         $ref: "#/components/messages/OrderDelivered"
+      DeliveryWithdrawn:
+        $ref: "#/components/messages/DeliveryWithdrawn"
+      ReadinessWithdrawn:
+        $ref: "#/components/messages/ReadinessWithdrawn"
+      OrderAddedToBox:
+        $ref: "#/components/messages/OrderAddedToBox"
+      WithdrawalRequested:
+        $ref: "#/components/messages/WithdrawalRequested"
+      WithdrawalEnded:
+        $ref: "#/components/messages/WithdrawalEnded"
       OrderReady:
         $ref: "#/components/messages/OrderReady"
       OrderCollected:
@@ -50,6 +60,8 @@ channels:
         $ref: "#/components/messages/RefundFailed"
       PaymentDisputed:
         $ref: "#/components/messages/PaymentDisputed"
+      PaymentChargedBack:
+        $ref: "#/components/messages/PaymentChargedBack"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -88,6 +100,17 @@ channels:
       kafka:
         bindingVersion: "0.5.0"
         topic: order.queues
+  order.settings:
+    address: order.settings
+    summary: The merchant's settings.
+    description: "Key: shop. From order-service to user-service, product-service, coupon-service, order-orchestrator, notification-service."
+    messages:
+      SettingsChanged:
+        $ref: "#/components/messages/SettingsChanged"
+    bindings:
+      kafka:
+        bindingVersion: "0.5.0"
+        topic: order.settings
   order.outcomes:
     address: order.outcomes
     summary: Decisions of the saga.
@@ -110,12 +133,14 @@ channels:
   order.replies:
     address: order.replies
     summary: Replies to order-service.
-    description: "Key: eventId (StockEarmarked, StockAllotted, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended). From product-service to order-service."
+    description: "Key: eventId (StockEarmarked, StockAllotted, AllotmentReduced, AllotmentRejected, AllotmentReturned), orderId (HoldExtended, HoldNotExtended). From product-service to order-service."
     messages:
       StockEarmarked:
         $ref: "#/components/messages/StockEarmarked"
       StockAllotted:
         $ref: "#/components/messages/StockAllotted"
+      AllotmentReduced:
+        $ref: "#/components/messages/AllotmentReduced"
       AllotmentRejected:
         $ref: "#/components/messages/AllotmentRejected"
       AllotmentReturned:
@@ -131,7 +156,7 @@ channels:
   product.commands:
     address: product.commands
     summary: Commands about stock.
-    description: "Key: orderId (ReserveStock, CommitStock, ReduceStock, ReleaseStock, ReturnStock, ExtendHold), eventId (EarmarkStock, AllotStock, ReturnAllotment). From order-orchestrator, order-service to product-service."
+    description: "Key: orderId (ReserveStock, CommitStock, ReduceStock, ReleaseStock, ReturnStock, ExtendHold), eventId (EarmarkStock, AllotStock, ReduceAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
     messages:
       ReserveStock:
         $ref: "#/components/messages/ReserveStock"
@@ -147,6 +172,8 @@ channels:
         $ref: "#/components/messages/EarmarkStock"
       AllotStock:
         $ref: "#/components/messages/AllotStock"
+      ReduceAllotment:
+        $ref: "#/components/messages/ReduceAllotment"
       ReturnAllotment:
         $ref: "#/components/messages/ReturnAllotment"
       ExtendHold:
@@ -158,8 +185,10 @@ channels:
   product.events:
     address: product.events
     summary: Events of products.
-    description: "Key: productId. From product-service to notification-service."
+    description: "Key: productId. From product-service to notification-service, order-service."
     messages:
+      PackSizeChanged:
+        $ref: "#/components/messages/PackSizeChanged"
       StockDepleted:
         $ref: "#/components/messages/StockDepleted"
       StockReplenished:
@@ -265,6 +294,8 @@ channels:
         $ref: "#/components/messages/EmailConfirmationRequested"
       PasswordResetRequested:
         $ref: "#/components/messages/PasswordResetRequested"
+      AccountClaimRequested:
+        $ref: "#/components/messages/AccountClaimRequested"
       StaffInvited:
         $ref: "#/components/messages/StaffInvited"
     bindings:
@@ -280,6 +311,8 @@ channels:
         $ref: "#/components/messages/EmailConfirmationRequested"
       PasswordResetRequested:
         $ref: "#/components/messages/PasswordResetRequested"
+      AccountClaimRequested:
+        $ref: "#/components/messages/AccountClaimRequested"
       StaffInvited:
         $ref: "#/components/messages/StaffInvited"
     bindings:
@@ -339,7 +372,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.events"
-    summary: "Sends e-mails about payment, shipment and pick-up."
+    summary: "Sends e-mails about payment, shipment, pick-up and withdrawals."
     tags:
       - name: notification-service
     messages:
@@ -347,6 +380,9 @@ operations:
       - $ref: "#/channels/order.events/messages/AddressChanged"
       - $ref: "#/channels/order.events/messages/OrderShipped"
       - $ref: "#/channels/order.events/messages/ShipmentWithdrawn"
+      - $ref: "#/channels/order.events/messages/ReadinessWithdrawn"
+      - $ref: "#/channels/order.events/messages/WithdrawalRequested"
+      - $ref: "#/channels/order.events/messages/WithdrawalEnded"
       - $ref: "#/channels/order.events/messages/OrderReady"
       - $ref: "#/channels/order.events/messages/OrderCollected"
   order-service.send.order.entries:
@@ -375,6 +411,48 @@ operations:
     channel:
       $ref: "#/channels/order.queues"
     summary: "Sends e-mails about joining a queue, and about its end."
+    tags:
+      - name: notification-service
+  order-service.send.order.settings:
+    action: send
+    channel:
+      $ref: "#/channels/order.settings"
+    summary: "Sends all saved sections after each change, and when it starts."
+    tags:
+      - name: order-service
+  user-service.receive.order.settings:
+    action: receive
+    channel:
+      $ref: "#/channels/order.settings"
+    summary: Stores the newest version in its own database.
+    tags:
+      - name: user-service
+  product-service.receive.order.settings:
+    action: receive
+    channel:
+      $ref: "#/channels/order.settings"
+    summary: Stores the newest version in its own database.
+    tags:
+      - name: product-service
+  coupon-service.receive.order.settings:
+    action: receive
+    channel:
+      $ref: "#/channels/order.settings"
+    summary: Stores the newest version in its own database.
+    tags:
+      - name: coupon-service
+  order-orchestrator.receive.order.settings:
+    action: receive
+    channel:
+      $ref: "#/channels/order.settings"
+    summary: Stores the newest version in its own database.
+    tags:
+      - name: order-orchestrator
+  notification-service.receive.order.settings:
+    action: receive
+    channel:
+      $ref: "#/channels/order.settings"
+    summary: Stores the newest version in its own database.
     tags:
       - name: notification-service
   order-orchestrator.send.order.outcomes:
@@ -438,6 +516,7 @@ operations:
     messages:
       - $ref: "#/channels/product.commands/messages/EarmarkStock"
       - $ref: "#/channels/product.commands/messages/AllotStock"
+      - $ref: "#/channels/product.commands/messages/ReduceAllotment"
       - $ref: "#/channels/product.commands/messages/ReturnAllotment"
       - $ref: "#/channels/product.commands/messages/ExtendHold"
   product-service.receive.product.commands:
@@ -461,6 +540,15 @@ operations:
     summary: "Sends e-mails to subscribers, stock managers and ad managers."
     tags:
       - name: notification-service
+  order-service.receive.product.events:
+    action: receive
+    channel:
+      $ref: "#/channels/product.events"
+    summary: Counts the bottles in the cases of a new order.
+    tags:
+      - name: order-service
+    messages:
+      - $ref: "#/channels/product.events/messages/PackSizeChanged"
   product-service.send.product.replenishments:
     action: send
     channel:
@@ -556,7 +644,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.events"
-    summary: Stores the address and language for e-mails.
+    summary: "Stores the address, language, groups and consent for e-mails."
     tags:
       - name: notification-service
     messages:
@@ -567,7 +655,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.events"
-    summary: "Cancels unpaid orders of customers who left, and ends their places in queues."
+    summary: "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed."
     tags:
       - name: order-service
     messages:
@@ -833,7 +921,7 @@ components:
           units:
             type: integer
             format: int32
-            description: sum over all lines; 100 or more make the customer a VIP
+            description: "sum over all lines, in which a case counts once"
           total:
             type: integer
             format: int64
@@ -909,6 +997,34 @@ components:
             units: 3
             total: 939000
             paidAt: "2026-01-02T03:04:05.006007Z"
+        - name: replacement
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            units: 3
+            total: 939000
+            paidAt: "2026-01-02T03:04:05.006007Z"
+            purchase:
+              lines:
+                - productId: "0199a0b0-0000-7000-8000-000000000003"
+                  name: 샤또 마고 2015
+                  unitPrice: 450000
+                  quantity: 2
+                - productId: "0199a0b0-0000-7000-8000-000000000004"
+                  name: Chablis "Les Clos"
+                  unitPrice: 89000
+                  quantity: 1
+              discount: 50000
+              storeName:
+                ko: 와인몰 서울
+                en: WineMall Seoul
+              storeAddress:
+                ko: 서울시 중구 세종대로 1
+                en: "1 Sejong-daero, Seoul"
+              toAddress: false
+              termsVersion: "2026-01-01"
+              replaces: "0199a0b0-0000-7000-8000-000000000001"
     PaymentTimedOut:
       name: PaymentTimedOut
       description: The order was not paid in time. Its stock and coupon have to be released.
@@ -1045,7 +1161,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the cancelled or refunded units
+            description: the cancelled or refunded units; empty if only units that were written off are for sale again
           left:
             type: array
             items:
@@ -1058,6 +1174,13 @@ components:
           reducedAt:
             type: string
             format: date-time
+          repriced:
+            type: integer
+            format: int64
+            description: "by how much the rest has become dearer, in minor units, because it no longer reaches the minimum of its coupon or of free delivery; absent if it has not"
+          couponLapsed:
+            type: boolean
+            description: "true if the order has lost all of its discount in this way, so that its coupon is to be returned; else absent"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1085,6 +1208,45 @@ components:
                 writtenOff: 1
             total: 850000
             reducedAt: "2026-01-02T03:04:05.006007Z"
+        - name: cases
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 6
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            removed:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                name: Margaux
+                unitPrice: 600000
+                quantity: 1
+                packSize: 6
+            left:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 2
+                writtenOff: 0
+                packSize: 6
+            total: 1200000
+            reducedAt: "2026-01-02T03:04:05.006007Z"
+        - name: repriced
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 6
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            removed:
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                name: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
+            left:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 2
+                writtenOff: 0
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                quantity: 0
+                writtenOff: 1
+            total: 850000
+            reducedAt: "2026-01-02T03:04:05.006007Z"
+            repriced: 45000
+            couponLapsed: true
     AddressChanged:
       name: AddressChanged
       description: "A paid order goes to another address, or has another note for the courier."
@@ -1186,6 +1348,11 @@ components:
             items:
               $ref: "#/components/schemas/Parcel"
             description: all of them; absent from services of the version before
+          lines:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: what was sent; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1215,6 +1382,20 @@ components:
             carrier: CJ Logistics
             trackingNumber: "5812-0034-7719"
             shippedAt: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 6
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            carrier: CJ Logistics
+            trackingNumber: "5812-0034-7719"
+            shippedAt: "2026-01-02T03:04:05.006007Z"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                name: Château Margaux 2015
+                unitPrice: 450000
+                quantity: 2
+                nameKo: 샤또 마고 2015
     ShipmentWithdrawn:
       name: ShipmentWithdrawn
       description: "The order was not handed to the carrier after all, and is being prepared again."
@@ -1299,6 +1480,259 @@ components:
             version: 7
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             deliveredAt: "2026-01-02T03:04:05.006007Z"
+    DeliveryWithdrawn:
+      name: DeliveryWithdrawn
+      description: "The delivery was recorded by mistake, and the order is still on its way."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: DeliveryWithdrawn
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - withdrawnAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          withdrawnAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            withdrawnAt: "2026-01-02T03:04:05.006007Z"
+    ReadinessWithdrawn:
+      name: ReadinessWithdrawn
+      description: "The order was marked as ready by mistake, and is being prepared again. Its code is no longer valid."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: ReadinessWithdrawn
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - withdrawnAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          withdrawnAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            withdrawnAt: "2026-01-02T03:04:05.006007Z"
+    OrderAddedToBox:
+      name: OrderAddedToBox
+      description: "The customer has added this unpaid order to the box of a paid one, and pays no delivery for it."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: OrderAddedToBox
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - boxId
+          - addedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          boxId:
+            allOf:
+              - $ref: "#/components/schemas/OrderId"
+            description: the order with which the box began
+          addedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            boxId: "0199a0b0-0000-7000-8000-000000000060"
+            addedAt: "2026-01-02T03:04:05.006007Z"
+    WithdrawalRequested:
+      name: WithdrawalRequested
+      description: "The customer has declared the withdrawal from the purchase of these units, and will give them back."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: WithdrawalRequested
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - line
+          - requestedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          line:
+            $ref: "#/components/schemas/PricedLine"
+          requestedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            line:
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              name: Margaux
+              unitPrice: 600000
+              quantity: 1
+            requestedAt: "2026-01-02T03:04:05.006007Z"
+    WithdrawalEnded:
+      name: WithdrawalEnded
+      description: A withdrawal has ended without a refund.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: WithdrawalEnded
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - customerId
+          - line
+          - refused
+          - endedAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          line:
+            $ref: "#/components/schemas/PricedLine"
+          refused:
+            type: boolean
+            description: "true if staff have refused it, and false if the customer keeps the wine"
+          message:
+            type: string
+            description: the reason that staff wrote for the customer
+          endedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            line:
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              name: Margaux
+              unitPrice: 600000
+              quantity: 1
+            refused: true
+            message: It was opened.
+            endedAt: "2026-01-02T03:04:05.006007Z"
+        - name: bare
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 7
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            line:
+              productId: "0199a0b0-0000-7000-8000-000000000003"
+              name: Margaux
+              unitPrice: 600000
+              quantity: 1
+            refused: false
+            endedAt: "2026-01-02T03:04:05.006007Z"
     OrderReady:
       name: OrderReady
       description: The order waits for its customer in a shop.
@@ -1345,6 +1779,9 @@ components:
           readyAt:
             type: string
             format: date-time
+          extended:
+            type: boolean
+            description: "true if the order was ready before, and has a later `collectBy` now; else absent"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1370,6 +1807,24 @@ components:
               en: daily from 10 to 20
             collectBy: "2026-01-02T03:04:05.006007Z"
             readyAt: "2026-01-02T03:04:05.006007Z"
+        - name: extended
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 6
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            code: "012345"
+            storeName:
+              ko: 와인몰 서울
+              en: WineMall Seoul
+            storeAddress:
+              ko: 서울시 중구 세종대로 1
+              en: "1 Sejong-daero, Seoul"
+            storeHours:
+              ko: 매일 10시부터 20시까지
+              en: daily from 10 to 20
+            collectBy: "2026-01-02T03:04:05.006007Z"
+            readyAt: "2026-01-02T03:04:05.006007Z"
+            extended: true
     OrderCollected:
       name: OrderCollected
       description: The customer collected the order in the shop.
@@ -1454,6 +1909,24 @@ components:
           inFull:
             type: boolean
             description: "true if, with all refunds so far, nothing of the payment is kept; else absent"
+          removed:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: "the units that this refund is for, which are none if only the price was lowered; absent from services of the version before"
+          kept:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: the units that the order still has; absent from services of the version before
+          repriced:
+            type: integer
+            format: int64
+            description: as in `OrderReduced`; the refund is smaller by this amount
+          deduction:
+            type: integer
+            format: int64
+            description: "what staff have chosen not to refund for the removed units, in minor units; absent if there is none"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1479,6 +1952,34 @@ components:
             settlement: Bank transfer
             message: We are sorry about the cork
             inFull: true
+        - name: titled
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 8
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            amount: 939000
+            refundedAt: "2026-01-02T03:04:05.006007Z"
+            removed:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                name: Château Margaux 2015
+                unitPrice: 450000
+                quantity: 2
+                nameKo: 샤또 마고 2015
+            kept:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                name: Château Margaux 2015
+                unitPrice: 450000
+                quantity: 1
+                nameKo: 샤또 마고 2015
+        - name: less
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 8
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            amount: 939000
+            refundedAt: "2026-01-02T03:04:05.006007Z"
+            repriced: 45000
+            deduction: 3000
     RefundFailed:
       name: RefundFailed
       description: The payment provider cannot make a refund. Staff have to settle it.
@@ -1594,6 +2095,55 @@ components:
             amount: 939000
             reason: fraudulent
             disputedAt: "2026-01-02T03:04:05.006007Z"
+    PaymentChargedBack:
+      name: PaymentChargedBack
+      description: "The customer's bank has decided a dispute for the customer, and has taken money back."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: PaymentChargedBack
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - orderId
+          - version
+          - amount
+          - inFull
+          - chargedBackAt
+        properties:
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          version:
+            type: integer
+            format: int64
+          amount:
+            type: integer
+            format: int64
+            description: in minor units
+          inFull:
+            type: boolean
+            description: whether the shop keeps nothing of the payment
+          chargedBackAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: full
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 10
+            amount: 939000
+            inFull: true
+            chargedBackAt: "2026-01-02T03:04:05.006007Z"
     EntryDecided:
       name: EntryDecided
       description: The result of a customer's entry to a sale event.
@@ -1686,6 +2236,8 @@ components:
           at:
             type: string
             format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1702,6 +2254,17 @@ components:
             eventName: "12월 선착순"
             message: Corked.
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 0
+            eventName: "12월 선착순"
+            message: Corked.
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
     QueueJoined:
       name: QueueJoined
       description: The customer joined the queue.
@@ -1738,6 +2301,8 @@ components:
           at:
             type: string
             format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1754,6 +2319,17 @@ components:
             eventName: "12월 선착순"
             position: 9
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 선착순"
+            position: 9
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
     QueueClosed:
       name: QueueClosed
       description: "The customer gets no units: the event closed, or fewer are left than the customer wanted."
@@ -1785,6 +2361,8 @@ components:
           at:
             type: string
             format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1800,6 +2378,16 @@ components:
             ticket: 61
             eventName: "12월 선착순"
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 선착순"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
     AllocationOffered:
       name: AllocationOffered
       description: Units of an allocation are the customer's until a time. Sent again for another quantity.
@@ -1845,6 +2433,19 @@ components:
           at:
             type: string
             format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
+          packSize:
+            type: integer
+            format: int32
+            description: the bottles in one unit; absent for single bottles
+          productId:
+            allOf:
+              - $ref: "#/components/schemas/ProductId"
+            description: absent from services of the version before
+          message:
+            type: string
+            description: "the merchant's words about the offer, if there are any"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1853,6 +2454,17 @@ components:
             format: uuid
             description: The customerId.
       examples:
+        - name: cases
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 배정"
+            quantity: 3
+            price: 29000
+            until: "2026-01-02T03:04:05.006007Z"
+            at: "2026-01-02T03:04:05.006007Z"
+            packSize: 6
         - name: full
           payload:
             eventId: "0199a0b0-0000-7000-8000-000000000005"
@@ -1863,6 +2475,34 @@ components:
             price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 배정"
+            quantity: 3
+            price: 29000
+            until: "2026-01-02T03:04:05.006007Z"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
+        - name: described
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 배정"
+            quantity: 3
+            price: 29000
+            until: "2026-01-02T03:04:05.006007Z"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            message: A great year.
     AllocationEnding:
       name: AllocationEnding
       description: "The time to decide ends soon, and the customer has not."
@@ -1907,6 +2547,12 @@ components:
           at:
             type: string
             format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
+          packSize:
+            type: integer
+            format: int32
+            description: the bottles in one unit; absent for single bottles
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1915,6 +2561,17 @@ components:
             format: uuid
             description: The customerId.
       examples:
+        - name: cases
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 배정"
+            quantity: 3
+            price: 29000
+            until: "2026-01-02T03:04:05.006007Z"
+            at: "2026-01-02T03:04:05.006007Z"
+            packSize: 6
         - name: full
           payload:
             eventId: "0199a0b0-0000-7000-8000-000000000005"
@@ -1925,6 +2582,19 @@ components:
             price: 29000
             until: "2026-01-02T03:04:05.006007Z"
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 배정"
+            quantity: 3
+            price: 29000
+            until: "2026-01-02T03:04:05.006007Z"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
     AllocationWithdrawn:
       name: AllocationWithdrawn
       description: The merchant has taken the customer off the list of an allocation.
@@ -1956,6 +2626,8 @@ components:
           at:
             type: string
             format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1971,6 +2643,16 @@ components:
             ticket: 61
             eventName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 배정"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
     WishNotGranted:
       name: WishNotGranted
       description: An allocation has ended without a unit for the customer's wish.
@@ -2002,6 +2684,8 @@ components:
           at:
             type: string
             format: date-time
+          wine:
+            $ref: "#/components/schemas/LocalizedText"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2017,6 +2701,55 @@ components:
             ticket: 61
             eventName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            ticket: 61
+            eventName: "12월 배정"
+            at: "2026-01-02T03:04:05.006007Z"
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
+    SettingsChanged:
+      name: SettingsChanged
+      description: "The merchant's settings after a change, sent by order-service. Each message has all saved sections, so a consumer needs only the one with the highest version."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: SettingsChanged
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - shop
+          - version
+          - document
+        properties:
+          shop:
+            type: string
+            description: "the same in all messages, so that they share a partition"
+          version:
+            type: integer
+            format: int64
+          document:
+            type: string
+            description: "the JSON of `SavedSettings` in `libs/settings`. It is a string, so that a consumer also stores the fields that only newer versions know."
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The shop.
+      examples:
+        - name: full
+          payload:
+            shop: shop
+            version: 7
+            document: "{\"version\":7,\"vat\":{\"percent\":10}}"
     OrderCompleted:
       name: OrderCompleted
       description: "Stock is reserved and the coupon redeemed: the customer can pay."
@@ -2073,6 +2806,10 @@ components:
             type: string
             format: date-time
             description: end of the payment window
+          couponMinimum:
+            type: integer
+            format: int64
+            description: "the subtotal that the redeemed coupon demands, in minor units; absent if there is none"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2120,6 +2857,27 @@ components:
             total: 989000
             servedFromLine: true
             paymentDueAt: "2026-01-02T03:30:00Z"
+        - name: minimum
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 3
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                name: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                name: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
+            couponCode: K7QW-3MXP-9TRE
+            subtotal: 989000
+            discount: 50000
+            total: 939000
+            servedFromLine: false
+            paymentDueAt: "2026-01-02T03:30:00Z"
+            couponMinimum: 300000
     OrderAwaitingStock:
       name: OrderAwaitingStock
       description: The order is queued for stock. Sent again when its position changes.
@@ -2159,6 +2917,9 @@ components:
           waitUntil:
             type: string
             format: date-time
+          nameKo:
+            type: string
+            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2176,6 +2937,16 @@ components:
             name: 샤또 마고 2015
             position: 7
             waitUntil: "2026-01-02T03:30:00Z"
+        - name: titled
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 2
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            name: Château Margaux 2015
+            position: 7
+            waitUntil: "2026-01-02T03:30:00Z"
+            nameKo: 샤또 마고 2015
     OrderStockCommitted:
       name: OrderStockCommitted
       description: "The units of the order left the stock: the payment can be captured."
@@ -2408,10 +3179,15 @@ components:
           quantity:
             type: integer
             format: int32
+            description: includes the units that `ReduceAllotment` has taken out
           price:
             type: integer
             format: int64
             description: of one unit in minor units
+          wine:
+            allOf:
+              - $ref: "#/components/schemas/LocalizedText"
+            description: its title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2426,6 +3202,53 @@ components:
             eventId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 500
             price: 390000
+        - name: titled
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            quantity: 500
+            price: 390000
+            wine:
+              ko: 샤또 마고 2015
+              en: Château Margaux 2015
+    AllotmentReduced:
+      name: AllotmentReduced
+      description: The allotment has become smaller.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: AllotmentReduced
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - commandId
+          - eventId
+          - quantity
+        properties:
+          commandId:
+            $ref: "#/components/schemas/CommandId"
+          eventId:
+            $ref: "#/components/schemas/EventId"
+          quantity:
+            type: integer
+            format: int32
+            description: all units that it has given back or written off so far
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The eventId.
+      examples:
+        - name: full
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            quantity: 14
     AllotmentRejected:
       name: AllotmentRejected
       description: There are fewer units in stock than the event requested.
@@ -2495,7 +3318,7 @@ components:
           unitsOfHeir:
             type: integer
             format: int32
-            description: "all that the heir has now, if the command named one"
+            description: "all that the heir has now, counted as in `StockAllotted`, if the command named one"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2938,6 +3761,7 @@ components:
           quantity:
             type: integer
             format: int32
+            description: "includes the units that `ReduceAllotment` has taken out, so it never falls"
           price:
             type: integer
             format: int64
@@ -2963,6 +3787,60 @@ components:
             eventId: "0199a0b0-0000-7000-8000-000000000005"
             productId: "0199a0b0-0000-7000-8000-000000000003"
             quantity: 500
+    ReduceAllotment:
+      name: ReduceAllotment
+      description: "The open sale event sells fewer units. The numbers are totals, so a repeated or late command has no effect. Units that orders have drawn are never taken."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: ReduceAllotment
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - commandId
+          - eventId
+          - givenBack
+          - writtenOff
+        properties:
+          commandId:
+            $ref: "#/components/schemas/CommandId"
+          eventId:
+            $ref: "#/components/schemas/EventId"
+          givenBack:
+            type: integer
+            format: int32
+            description: units that go back to the stock
+          writtenOff:
+            type: integer
+            format: int32
+            description: "units that leave the stock, without being for sale in between"
+          reason:
+            type: string
+            description: for the last units that were written off
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The eventId.
+      examples:
+        - name: full
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            givenBack: 12
+            writtenOff: 2
+            reason: Dropped
+        - name: bare
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            givenBack: 12
+            writtenOff: 0
     ReturnAllotment:
       name: ReturnAllotment
       description: "The sale event is over: return its unsold units to the stock."
@@ -2987,6 +3865,10 @@ components:
             allOf:
               - $ref: "#/components/schemas/EventId"
             description: "another sale event that gets them instead, if it is planned or open with this product"
+          writtenOff:
+            type: integer
+            format: int32
+            description: "as in `ReduceAllotment`, which this command may overtake; absent if there are none"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3004,6 +3886,11 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             eventId: "0199a0b0-0000-7000-8000-000000000005"
             heir: "0199a0b0-0000-7000-8000-000000000015"
+        - name: written-off
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
+            eventId: "0199a0b0-0000-7000-8000-000000000005"
+            writtenOff: 2
     ExtendHold:
       name: ExtendHold
       description: "Hold an order's units for longer, unless other orders are queued for one of its products."
@@ -3034,6 +3921,9 @@ components:
             type: string
             format: date-time
             description: when the hold is to expire; one that expires later stays as it is
+          despiteQueue:
+            type: boolean
+            description: "true if the shop has granted the time, so that a queue does not matter; else absent"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3052,6 +3942,56 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             until: "2026-01-02T03:30:00Z"
+        - name: granted
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/extension/1"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                quantity: 1
+            until: "2026-01-02T03:30:00Z"
+            despiteQueue: true
+    PackSizeChanged:
+      name: PackSizeChanged
+      description: The product is sold in units of so many bottles from now on. A product for which this was never sent is sold in single bottles.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: PackSizeChanged
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - productId
+          - version
+          - packSize
+        properties:
+          productId:
+            $ref: "#/components/schemas/ProductId"
+          version:
+            type: integer
+            format: int64
+            description: "counts these events of the product, apart from those about its stock"
+          packSize:
+            type: integer
+            format: int32
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The productId.
+      examples:
+        - name: full
+          payload:
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            version: 1
+            packSize: 6
     StockDepleted:
       name: StockDepleted
       description: The product is out of stock.
@@ -3127,6 +4067,9 @@ components:
           at:
             type: string
             format: date-time
+          nameKo:
+            type: string
+            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3142,6 +4085,14 @@ components:
             name: 샤또 마고 2015
             available: 60
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            version: 12
+            name: Château Margaux 2015
+            available: 60
+            at: "2026-01-02T03:04:05.006007Z"
+            nameKo: 샤또 마고 2015
     ReplenishmentFailed:
       name: ReplenishmentFailed
       description: The factory did not accept the request after all attempts. The stock manager has to act.
@@ -3186,6 +4137,9 @@ components:
           at:
             type: string
             format: date-time
+          nameKo:
+            type: string
+            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3215,6 +4169,17 @@ components:
             attempts: 5
             lastError: "503 from the factory"
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            version: 13
+            replenishmentId: "0199a0b0-0000-7000-8000-000000000007"
+            name: Château Margaux 2015
+            quantity: 60
+            attempts: 5
+            lastError: "503 from the factory"
+            at: "2026-01-02T03:04:05.006007Z"
+            nameKo: 샤또 마고 2015
     AdSuspensionRequested:
       name: AdSuspensionRequested
       description: "An advertised product is out of stock: suspend its advertisement."
@@ -3246,6 +4211,9 @@ components:
           at:
             type: string
             format: date-time
+          nameKo:
+            type: string
+            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3261,6 +4229,14 @@ components:
             name: 샤또 마고 2015
             adManagerEmail: ads@winemall.example
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            version: 11
+            name: Château Margaux 2015
+            adManagerEmail: ads@winemall.example
+            at: "2026-01-02T03:04:05.006007Z"
+            nameKo: 샤또 마고 2015
     AdResumptionRequested:
       name: AdResumptionRequested
       description: "An advertised product is in stock again: resume its advertisement."
@@ -3292,6 +4268,9 @@ components:
           at:
             type: string
             format: date-time
+          nameKo:
+            type: string
+            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3307,6 +4286,14 @@ components:
             name: 샤또 마고 2015
             adManagerEmail: ads@winemall.example
             at: "2026-01-02T03:04:05.006007Z"
+        - name: titled
+          payload:
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            version: 12
+            name: Château Margaux 2015
+            adManagerEmail: ads@winemall.example
+            at: "2026-01-02T03:04:05.006007Z"
+            nameKo: 샤또 마고 2015
     RequestReplenishment:
       name: RequestReplenishment
       description: Order more units from the factory.
@@ -3755,6 +4742,17 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             reason: OVERDUE
             shortages: []
+        - name: titled
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/check-stock/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            reason: STOCK_OUT
+            shortages:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                name: Château Margaux 2015
+                requested: 2
+                available: 1
+                nameKo: 샤또 마고 2015
     StockAwaited:
       name: StockAwaited
       description: "The order is queued for stock. Sent again when its position changes, and followed by `StockReserved` or `StockRejected` with the same command id."
@@ -3790,6 +4788,9 @@ components:
           waitUntil:
             type: string
             format: date-time
+          nameKo:
+            type: string
+            description: the Korean title; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3806,6 +4807,15 @@ components:
             name: 샤또 마고 2015
             position: 7
             waitUntil: "2026-01-02T03:30:00Z"
+        - name: titled
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/check-stock/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            productId: "0199a0b0-0000-7000-8000-000000000003"
+            name: Château Margaux 2015
+            position: 7
+            waitUntil: "2026-01-02T03:30:00Z"
+            nameKo: 샤또 마고 2015
     StockCommitted:
       name: StockCommitted
       description: The units of the order left the stock.
@@ -4029,6 +5039,10 @@ components:
             type: integer
             format: int64
             description: "in minor units, at most the subtotal"
+          minimumSubtotal:
+            type: integer
+            format: int64
+            description: "that the coupon demands, in minor units; absent if it has none"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4042,6 +5056,12 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             discount: 50000
+        - name: minimum
+          payload:
+            commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            discount: 50000
+            minimumSubtotal: 300000
     CouponRejected:
       name: CouponRejected
       description: The coupon cannot be used for the order.
@@ -4145,6 +5165,10 @@ components:
           at:
             type: string
             format: date-time
+          membership:
+            allOf:
+              - $ref: "#/components/schemas/Membership"
+            description: absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4161,9 +5185,26 @@ components:
             name: 김소믈리에
             locale: ko
             at: "2026-01-02T03:04:05.006007Z"
+        - name: membership
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 1
+            email: sommelier@example.com
+            name: 김소믈리에
+            locale: ko
+            at: "2026-01-02T03:04:05.006007Z"
+            membership:
+              groups:
+                - "0199a0b0-0000-7000-8000-000000000090"
+              unclaimed: true
+              advertising:
+                agreed: true
+                at: "2026-01-02T03:04:05.006007Z"
+                imported: true
+                unsubscribeToken: unsubscribeToken
     CustomerChanged:
       name: CustomerChanged
-      description: A member changed their name or language.
+      description: "A member's address, name, language or membership has changed."
       headers:
         type: object
         properties:
@@ -4195,6 +5236,10 @@ components:
           at:
             type: string
             format: date-time
+          membership:
+            allOf:
+              - $ref: "#/components/schemas/Membership"
+            description: absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4211,9 +5256,20 @@ components:
             name: Kim Sommelier
             locale: en
             at: "2026-01-02T03:04:05.006007Z"
+        - name: membership
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 2
+            email: sommelier@example.com
+            name: Kim Sommelier
+            locale: en
+            at: "2026-01-02T03:04:05.006007Z"
+            membership:
+              groups: []
+              unclaimed: false
     CustomerBecameVip:
       name: CustomerBecameVip
-      description: A member became a VIP by a paid order of 100 units or more.
+      description: A member became a VIP by a paid order of 100 bottles or more.
       headers:
         type: object
         properties:
@@ -4278,6 +5334,10 @@ components:
           at:
             type: string
             format: date-time
+          contact:
+            allOf:
+              - $ref: "#/components/schemas/Contact"
+            description: may be kept only while the shop owes the customer money or wine; absent from services of the version before
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4291,6 +5351,15 @@ components:
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             version: 4
             at: "2026-01-02T03:04:05.006007Z"
+        - name: contact
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 4
+            at: "2026-01-02T03:04:05.006007Z"
+            contact:
+              email: sommelier@example.com
+              name: Kim Sommelier
+              locale: en
     EmailConfirmationRequested:
       name: EmailConfirmationRequested
       description: "A member has to confirm an e-mail address: the one they signed up with, or a new one."
@@ -4387,6 +5456,57 @@ components:
           token:
             type: string
             description: for the link `/reset?token=`
+          at:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The customerId.
+      examples:
+        - name: full
+          payload:
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            version: 3
+            email: sommelier@example.com
+            locale: en
+            token: oneTimeToken
+            at: "2026-01-02T03:04:05.006007Z"
+    AccountClaimRequested:
+      name: AccountClaimRequested
+      description: The owner of an imported account is to claim it.
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: AccountClaimRequested
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        type: object
+        required:
+          - customerId
+          - version
+          - email
+          - locale
+          - token
+          - at
+        properties:
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          version:
+            type: integer
+            format: int64
+          email:
+            type: string
+          locale:
+            type: string
+          token:
+            type: string
+            description: for the link `/claim?token=`
           at:
             type: string
             format: date-time
@@ -4529,6 +5649,27 @@ components:
             type: string
             description: The W3C trace context.
   schemas:
+    AdvertisingDecision:
+      type: object
+      required:
+        - agreed
+        - at
+        - imported
+        - unsubscribeToken
+      properties:
+        agreed:
+          type: boolean
+          description: false if the consent was withdrawn
+        at:
+          type: string
+          format: date-time
+        imported:
+          type: boolean
+          description: true if the decision comes from the merchant's file; no mail confirms it
+        unsubscribeToken:
+          type: string
+          description: "for the link `/api/advertising/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
+      description: A member's latest decision about advertising by e-mail.
     CampaignId:
       type: string
       format: uuid
@@ -4550,6 +5691,21 @@ components:
     CommandId:
       type: string
       description: "Identifies a command. A repeated command has the same id, and the reply contains it."
+    Contact:
+      type: object
+      required:
+        - email
+        - name
+        - locale
+      properties:
+        email:
+          type: string
+        name:
+          type: string
+        locale:
+          type: string
+          description: '`ko` or `en`'
+      description: How staff can reach a person who no longer has an account.
     CouponCode:
       type: string
       description: The code of a coupon. Only the member who received the coupon can use it.
@@ -4563,6 +5719,10 @@ components:
         - NOT_YET_VALID
         - BELOW_MINIMUM
       description: Why a coupon was rejected.
+    CustomerGroupId:
+      type: string
+      format: uuid
+      description: Identifies one of the merchant's groups of customers.
     CustomerId:
       type: string
       format: uuid
@@ -4582,6 +5742,25 @@ components:
         en:
           type: string
       description: A text of the merchant in the languages of the shop.
+    Membership:
+      type: object
+      required:
+        - groups
+        - unclaimed
+      properties:
+        groups:
+          type: array
+          items:
+            $ref: "#/components/schemas/CustomerGroupId"
+          description: the merchant's groups that the member is in
+        unclaimed:
+          type: boolean
+          description: "true if the merchant has imported the account, and its owner has not claimed it"
+        advertising:
+          allOf:
+            - $ref: "#/components/schemas/AdvertisingDecision"
+          description: "absent if the member has not decided, or has yet to confirm their address"
+      description: "What decides which mails a member gets, apart from those about their orders."
     OrderId:
       type: string
       format: uuid
@@ -4632,6 +5811,13 @@ components:
         quantity:
           type: integer
           format: int32
+        nameKo:
+          type: string
+          description: the Korean title; absent from services of the version before
+        packSize:
+          type: integer
+          format: int32
+          description: "the bottles in one unit; absent for single bottles, and from services of the version before"
       description: An order line with the name and price that the wine had when its stock was reserved.
     ProductId:
       type: string
@@ -4667,6 +5853,10 @@ components:
         deliveryAddress:
           type: string
           description: "on one line, without name and phone; absent from services of the version before"
+        replaces:
+          allOf:
+            - $ref: "#/components/schemas/OrderId"
+          description: the order whose bottles this one replaces at no charge; else absent
       description: "What a customer bought and how it reaches them, for the contract that they get by mail."
     ReducedLine:
       type: object
@@ -4684,8 +5874,12 @@ components:
         writtenOff:
           type: integer
           format: int32
-          description: units that it had to give up and that are not sold again
-      description: "What an order has left of one wine after a part was cancelled or refunded. Each number only ever changes in one direction, so an old message cannot undo a newer one."
+          description: "units that it had to give up and that are not sold again, or not before they have come back"
+        packSize:
+          type: integer
+          format: int32
+          description: "as in [PricedLine]"
+      description: "What an order has left of one wine after a part was cancelled or refunded. The quantity only ever falls, and so does its sum with the units that are written off. An old message thus cannot undo a newer one."
     ReplenishmentId:
       type: string
       format: uuid
@@ -4709,6 +5903,9 @@ components:
           type: integer
           format: int32
           description: units that were for sale at that moment
+        nameKo:
+          type: string
+          description: the Korean title; absent from services of the version before
       description: An order line that could not be reserved.
     WhenOutOfStock:
       type: string

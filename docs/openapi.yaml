@@ -101,6 +101,41 @@ paths:
       summary: Stop listing an earlier address
       tags:
       - Address
+  /api/advertising/unsubscribe:
+    get:
+      operationId: advertisingAskToEndAdvertising
+      parameters:
+      - in: query
+        name: token
+        required: false
+        schema:
+          type: string
+      responses:
+        "303":
+          description: See Other
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Go to the page that offers to end advertising
+      tags:
+      - Advertising
+    post:
+      operationId: advertisingEndAdvertising
+      parameters:
+      - in: query
+        name: token
+        required: false
+        schema:
+          type: string
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: End advertising by the link in a mail
+      tags:
+      - Advertising
   /api/allocations:
     get:
       operationId: allocationList
@@ -208,9 +243,311 @@ paths:
       summary: Choose where the rest of an allocation goes
       tags:
       - Allocation
+  /api/announcements:
+    get:
+      operationId: announcementList
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfAnnouncementView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the announcements
+      tags:
+      - Announcement
+    post:
+      operationId: announcementCreate
+      parameters:
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AnnouncementDraft"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnnouncementView"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Write the draft of an announcement
+      tags:
+      - Announcement
+  /api/announcements/{id}:
+    delete:
+      operationId: announcementDelete
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Delete the draft of an announcement
+      tags:
+      - Announcement
+    get:
+      operationId: announcementOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnnouncementView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get an announcement
+      tags:
+      - Announcement
+    put:
+      operationId: announcementReplace
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AnnouncementDraft"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnnouncementView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Replace the draft of an announcement
+      tags:
+      - Announcement
+  /api/announcements/{id}/estimate:
+    get:
+      operationId: announcementEstimate
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: sendAt
+        required: false
+        schema:
+          type: string
+          format: date-time
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnnouncementEstimate"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Find out who would get an announcement, and how long that would take"
+      tags:
+      - Announcement
+  /api/announcements/{id}/mail:
+    get:
+      operationId: announcementMail
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: language
+        required: true
+        schema:
+          type: string
+          enum:
+          - KO
+          - EN
+      responses:
+        "200":
+          content:
+            text/html:
+              schema:
+                type: string
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the mail of an announcement as an HTML document
+      tags:
+      - Announcement
+  /api/announcements/{id}/preview:
+    get:
+      operationId: announcementPreview
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: language
+        required: true
+        schema:
+          type: string
+          enum:
+          - KO
+          - EN
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailPreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the mail of an announcement
+      tags:
+      - Announcement
+  /api/announcements/{id}/sending:
+    delete:
+      operationId: announcementStop
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnnouncementView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Stop an announcement
+      tags:
+      - Announcement
+    put:
+      operationId: announcementSend
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AnnouncementSending"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnnouncementView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Send an announcement now or later
+      tags:
+      - Announcement
+  /api/announcements/{id}/tests:
+    post:
+      operationId: announcementTest
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewAnnouncementTest"
+        required: true
+      responses:
+        "202":
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Send an announcement to one address as a test
+      tags:
+      - Announcement
   /api/audit:
     get:
       operationId: shopAuditAudit
+      parameters:
+      - in: query
+        name: onlyChanges
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           content:
@@ -225,6 +562,133 @@ paths:
       summary: Run the audit of the whole shop
       tags:
       - ShopAudit
+  /api/audit/findings:
+    get:
+      operationId: findingList
+      parameters:
+      - in: query
+        name: status
+        required: false
+        schema:
+          type: string
+          default: OPEN
+          enum:
+          - OPEN
+          - ACKNOWLEDGED
+          - RESOLVED
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfFinding"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the findings of the audit
+      tags:
+      - Finding
+  /api/audit/findings/{id}/acknowledgement:
+    post:
+      operationId: findingAcknowledge
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewAcknowledgement"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Finding"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Accept a finding as it is
+      tags:
+      - Finding
+  /api/audit/findings/{id}/repairs:
+    get:
+      operationId: findingPreview
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OfferedRepairs"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: See how a finding can be repaired
+      tags:
+      - Finding
+    post:
+      operationId: findingRepair
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ChosenRepair"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Finding"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Run a repair that the preview has shown
+      tags:
+      - Finding
   /api/audit/latest:
     get:
       operationId: shopAuditLatest
@@ -240,6 +704,63 @@ paths:
       summary: Get the result of the last audit
       tags:
       - ShopAudit
+  /api/auth/account-claims:
+    post:
+      operationId: claimAccountRequestClaimLink
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClaimLinkRequest"
+        required: true
+      responses:
+        "202":
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Ask for the link that claims an imported account
+      tags:
+      - ClaimAccount
+    put:
+      operationId: claimAccountClaimAccount
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AccountClaim"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Claim an imported account with the token of its link
+      tags:
+      - ClaimAccount
+  /api/auth/account-claims/previews:
+    post:
+      operationId: claimAccountPreviewClaim
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ClaimToken"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccountToClaim"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the account that a link claims
+      tags:
+      - ClaimAccount
   /api/auth/login:
     post:
       operationId: authLogin
@@ -821,9 +1342,134 @@ paths:
       summary: Give a coupon back
       tags:
       - GiveBack
+  /api/customer-groups:
+    get:
+      operationId: customerGroupCustomerGroups
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/CustomerGroup"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the groups of customers
+      tags:
+      - CustomerGroup
+    post:
+      operationId: customerGroupCreateGroup
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/GroupName"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CustomerGroup"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Create a group of customers
+      tags:
+      - CustomerGroup
+  /api/customer-groups/{id}:
+    delete:
+      operationId: customerGroupDeleteGroup
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Delete a group of customers
+      tags:
+      - CustomerGroup
+    put:
+      operationId: customerGroupRenameGroup
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/GroupName"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Rename a group of customers
+      tags:
+      - CustomerGroup
+  /api/customer-groups/{id}/members:
+    get:
+      operationId: customerGroupGroupMembers
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/GroupMember"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the customers in a group
+      tags:
+      - CustomerGroup
+    post:
+      operationId: customerGroupChangeGroupMembers
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/GroupChange"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Add customers to a group, or remove them"
+      tags:
+      - CustomerGroup
   /api/customers:
     get:
-      operationId: customerFind
+      operationId: customerFind_1
       parameters:
       - in: query
         name: q
@@ -846,6 +1492,77 @@ paths:
       summary: Search for customers by the details of a delivery
       tags:
       - Customer
+  /api/customers/directory:
+    get:
+      operationId: customerDirectoryCustomerDirectory
+      parameters:
+      - in: query
+        name: group
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - in: query
+        name: only
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - CONSENTING
+          - NOT_CONSENTING
+          - UNCLAIMED
+      - in: query
+        name: sort
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - NEWEST
+          - NAME
+          - SPENT
+          - LAST_ORDER
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfListedCustomer"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the customers with what they have spent
+      tags:
+      - CustomerDirectory
   /api/customers/{id}/claims:
     get:
       operationId: customerClaimsList
@@ -870,6 +1587,28 @@ paths:
       summary: List a customer's coupons and places in their queues
       tags:
       - CustomerClaims
+  /api/customers/{id}/contact:
+    get:
+      operationId: customerContact
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Contact"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the contact of a customer who has deleted the account
+      tags:
+      - Customer
   /api/customers/{id}/events:
     get:
       operationId: customerEvents
@@ -974,6 +1713,142 @@ paths:
       summary: Place an order for a customer who calls
       tags:
       - CustomerOrder
+  /api/customers/{id}/spending:
+    get:
+      operationId: customerDirectoryCustomerSpending
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Spending"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get what a customer has spent
+      tags:
+      - CustomerDirectory
+  /api/customers/{id}/unpaid-limit:
+    delete:
+      operationId: customerReset
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Apply the shop's limit of unpaid bottles to a customer again
+      tags:
+      - Customer
+    get:
+      operationId: customerFind
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UnpaidLimit"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get how many unpaid bottles a customer may have
+      tags:
+      - Customer
+    put:
+      operationId: customerRaise
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewUnpaidLimit"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UnpaidLimit"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Raise a customer's limit of unpaid bottles
+      tags:
+      - Customer
+  /api/databases:
+    get:
+      operationId: databasesList
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Databases"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "List the databases of all services, with rewinds and differing clocks"
+      tags:
+      - Databases
+  /api/databases/{service}/rewinds/{id}/resolution:
+    post:
+      operationId: databasesResolve
+      parameters:
+      - in: path
+        name: service
+        required: true
+        schema:
+          type: string
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RewindResolution"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DatabaseState"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Resolve the rewind of a database
+      tags:
+      - Databases
   /api/dead-letters:
     get:
       operationId: deadLettersSearch
@@ -1287,6 +2162,23 @@ paths:
         schema:
           type: string
           format: uuid
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/json:
@@ -1296,6 +2188,10 @@ paths:
               - "null"
               items:
                 $ref: "#/components/schemas/NewShare"
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
           text/csv:
             schema:
               type: string
@@ -1311,6 +2207,56 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       summary: Replace the list of an allocation
+      tags:
+      - List
+  /api/events/{id}/allocations/columns:
+    post:
+      operationId: listColumns
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+          text/csv:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FilePreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Show the columns of a file for an allocation
       tags:
       - List
   /api/events/{id}/allocations/grants:
@@ -1404,8 +2350,29 @@ paths:
         schema:
           type: string
           format: uuid
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
           text/csv:
             schema:
               type: string
@@ -1788,6 +2755,41 @@ paths:
       summary: Pause a release
       tags:
       - Event
+  /api/events/{id}/reminder:
+    delete:
+      operationId: releaseReminderCancel
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Cancel the reminder of a release
+      tags:
+      - ReleaseReminder
+    put:
+      operationId: releaseReminderRequest
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Ask for a mail shortly before a release opens
+      tags:
+      - ReleaseReminder
   /api/events/{id}/resume:
     post:
       operationId: eventResume
@@ -2003,6 +3005,41 @@ paths:
       summary: Grant a wish
       tags:
       - Wish
+  /api/events/{id}/write-offs:
+    post:
+      operationId: eventWriteOff
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewWriteOff"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Write off broken bottles of a sale event
+      tags:
+      - Event
   /api/factory/deliveries:
     post:
       operationId: deliveryDeliver
@@ -2322,6 +3359,86 @@ paths:
       summary: Get the text of a mail
       tags:
       - Notification
+  /api/opening:
+    get:
+      operationId: openingChecklist
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Checklist"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get what keeps the shop from opening
+      tags:
+      - Opening
+  /api/opening/identification:
+    get:
+      operationId: openingAskAgency
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProviderStatus"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Ask the identification agency whether it accepts the shop's key
+      tags:
+      - Opening
+  /api/opening/mail:
+    get:
+      operationId: openingLastMail
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailTest"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the mail provider and what became of the last test mail
+      tags:
+      - Opening
+    post:
+      operationId: openingSendMail
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewTestMail"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailTest"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Send a test mail
+      tags:
+      - Opening
+  /api/opening/payments:
+    get:
+      operationId: openingAskProvider
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProviderStatus"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Ask the payment provider whether it accepts the shop's key
+      tags:
+      - Opening
   /api/orders:
     get:
       operationId: orderList
@@ -2400,8 +3517,14 @@ paths:
           - string
           - "null"
           format: date
-      - description: "For staff: all customers' orders. `q`, `refunded`, `from`, `until`\
-          \ and files need it."
+      - in: query
+        name: newestFirst
+        required: false
+        schema:
+          type: boolean
+          default: false
+      - description: "For staff: all customers' orders. `q`, `refunded`, `from`, `until`,\
+          \ `newestFirst` and files need it."
         in: query
         name: scope
         schema:
@@ -2504,6 +3627,55 @@ paths:
       summary: Change the address of an order
       tags:
       - Fulfilment
+  /api/orders/{id}/box:
+    get:
+      operationId: fulfilmentFind
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Box"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the other orders in an order's box
+      tags:
+      - Fulfilment
+    put:
+      operationId: fulfilmentAdd
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BoxChoice"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Add an unpaid order to a paid one that is not packed yet
+      tags:
+      - Fulfilment
   /api/orders/{id}/cancellation:
     post:
       operationId: cancellationCancel
@@ -2584,7 +3756,56 @@ paths:
       summary: Hand an order over in a store
       tags:
       - Fulfilment
+  /api/orders/{id}/deadline:
+    put:
+      operationId: paymentExtensionMoveDeadline
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewDeadline"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Give a customer more time to pay or to collect
+      tags:
+      - PaymentExtension
   /api/orders/{id}/delivery:
+    delete:
+      operationId: fulfilmentWithdrawDelivery
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Withdraw the delivery of an order that has not arrived
+      tags:
+      - Fulfilment
     post:
       operationId: fulfilmentDeliver
       parameters:
@@ -2760,7 +3981,56 @@ paths:
       summary: Begin a payment at the provider's page
       tags:
       - Payment
+  /api/orders/{id}/quotes:
+    post:
+      operationId: quoteQuote
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewQuote"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Quote"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get what an order would cost without some of its bottles
+      tags:
+      - Quote
   /api/orders/{id}/readiness:
+    delete:
+      operationId: fulfilmentWithdrawReadiness
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Withdraw the readiness of an order that is not ready
+      tags:
+      - Fulfilment
     post:
       operationId: fulfilmentReady
       parameters:
@@ -2851,6 +4121,64 @@ paths:
       summary: Refund bottles or an amount
       tags:
       - Refund
+  /api/orders/{id}/replacements:
+    get:
+      operationId: replacementReplacements
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the replacements of an order
+      tags:
+      - Replacement
+    post:
+      operationId: replacementPlace
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewReplacement"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Send bottles of an order again at no charge
+      tags:
+      - Replacement
   /api/orders/{id}/shipment:
     delete:
       operationId: fulfilmentWithdraw
@@ -3288,6 +4616,50 @@ paths:
           maxLength: 100
           minLength: 0
       - in: query
+        name: region
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 100
+          minLength: 0
+      - in: query
+        name: grape
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 130
+          minLength: 0
+      - in: query
+        name: producer
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      - in: query
+        name: vintage
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          pattern: "^(?:\\d{4}|NV)$"
+      - in: query
+        name: bottleMl
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          minimum: 1
+      - in: query
         name: type
         required: false
         schema:
@@ -3321,6 +4693,13 @@ paths:
           minimum: 0
       - in: query
         name: available
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: forSale
         required: false
         schema:
           type:
@@ -3416,6 +4795,176 @@ paths:
       summary: List the countries that the shop has wines from
       tags:
       - Term
+  /api/products/facets:
+    get:
+      operationId: termFacet
+      parameters:
+      - in: query
+        name: of
+        required: true
+        schema:
+          type: string
+          enum:
+          - COUNTRY
+          - REGION
+          - GRAPE
+          - PRODUCER
+          - VINTAGE
+          - BOTTLE_ML
+      - in: query
+        name: find
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 100
+          minLength: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: q
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      - in: query
+        name: partial
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: country
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 100
+          minLength: 0
+      - in: query
+        name: region
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 100
+          minLength: 0
+      - in: query
+        name: grape
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 130
+          minLength: 0
+      - in: query
+        name: producer
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      - in: query
+        name: vintage
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          pattern: "^(?:\\d{4}|NV)$"
+      - in: query
+        name: bottleMl
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          minimum: 1
+      - in: query
+        name: type
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+      - in: query
+        name: minPrice
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+          minimum: 0
+      - in: query
+        name: maxPrice
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+          minimum: 0
+      - in: query
+        name: available
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: forSale
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: sort
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Choices"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: "List the choices of a filter, with the numbers of their wines"
+      tags:
+      - Term
   /api/products/imports:
     post:
       operationId: productFileUpload
@@ -3452,6 +5001,394 @@ paths:
       summary: Import a file of wines
       tags:
       - ProductFile
+  /api/products/imports/columns:
+    post:
+      operationId: importColumns
+      parameters:
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FilePreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Show the columns of a list of wines
+      tags:
+      - Import
+  /api/products/imports/jobs:
+    get:
+      operationId: importAll
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/ImportJob"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the latest imports of wines
+      tags:
+      - Import
+    post:
+      operationId: importStart
+      parameters:
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - in: query
+        name: producer
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      - in: query
+        name: type
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+      - in: query
+        name: country
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 100
+          minLength: 0
+      - in: query
+        name: bottleMl
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 30000
+          minimum: 20
+      - in: query
+        name: price
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+          maximum: 1000000000
+          minimum: 1
+      - in: query
+        name: initialStock
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 1000000
+          minimum: 0
+      - in: query
+        name: forSale
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: priceFactor
+        required: false
+        schema:
+          type:
+          - number
+          - "null"
+          minimum: 0.0000010
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportJob"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Start the import of a list of wines
+      tags:
+      - Import
+  /api/products/imports/jobs/{id}:
+    get:
+      operationId: importOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportJob"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the progress of an import of wines
+      tags:
+      - Import
+  /api/products/imports/jobs/{id}/cancellation:
+    post:
+      operationId: importCancel
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportJob"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Stop an import of wines
+      tags:
+      - Import
+  /api/products/imports/jobs/{id}/remarks:
+    get:
+      operationId: importRemarks
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/RemarkedRow"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the rows of an import that have faults or warnings
+      tags:
+      - Import
+  /api/products/imports/preview:
+    post:
+      operationId: importPreview
+      parameters:
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - in: query
+        name: producer
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          minLength: 0
+      - in: query
+        name: type
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+      - in: query
+        name: country
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          maxLength: 100
+          minLength: 0
+      - in: query
+        name: bottleMl
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 30000
+          minimum: 20
+      - in: query
+        name: price
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int64
+          maximum: 1000000000
+          minimum: 1
+      - in: query
+        name: initialStock
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          maximum: 1000000
+          minimum: 0
+      - in: query
+        name: forSale
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: priceFactor
+        required: false
+        schema:
+          type:
+          - number
+          - "null"
+          minimum: 0.0000010
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportPreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Show what the import of a list of wines would do
+      tags:
+      - Import
+  /api/products/sku-lookups:
+    post:
+      operationId: skuLookupSkus
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SkuLookup"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/WineSku"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Look up the merchant's own numbers of wines
+      tags:
+      - SkuLookup
   /api/products/suggestions:
     get:
       operationId: termSuggestions
@@ -3489,9 +5426,127 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: "List the translated countries, regions and grapes"
+      summary: "List the translated countries, regions, grapes, foods and critics"
       tags:
       - Term
+  /api/products/terms/missing:
+    get:
+      operationId: ownTermMissing
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfMissingTerm"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the names in wines that are not translated
+      tags:
+      - OwnTerm
+  /api/products/terms/own:
+    get:
+      operationId: ownTermList
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfOwnTerm"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the merchant's own terms
+      tags:
+      - OwnTerm
+    put:
+      operationId: ownTermSave
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewTerm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnTerm"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Add a term, or change its translation"
+      tags:
+      - OwnTerm
+  /api/products/terms/own/{id}:
+    delete:
+      operationId: ownTermDelete
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Delete one of the merchant's own terms
+      tags:
+      - OwnTerm
   /api/products/{id}:
     delete:
       operationId: productDelete
@@ -3659,7 +5714,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Remove the photo of a wine
+      summary: Remove the first photo of a wine
       tags:
       - Photo
     put:
@@ -3683,10 +5738,32 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Upload the photo of a wine
+      summary: Upload or replace the first photo of a wine
       tags:
       - Photo
   /api/products/{id}/photo/{hash}:
+    delete:
+      operationId: photoRemoveOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: path
+        name: hash
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Remove a photo of a wine
+      tags:
+      - Photo
     get:
       operationId: photoOne
       parameters:
@@ -3716,7 +5793,55 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the photo of a wine
+      summary: Get a photo of a wine
+      tags:
+      - Photo
+  /api/products/{id}/photo/{hash}/first:
+    post:
+      operationId: photoPutFirst
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: path
+        name: hash
+        required: true
+        schema:
+          type: string
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Make a photo the first one of its wine
+      tags:
+      - Photo
+  /api/products/{id}/photos:
+    post:
+      operationId: photoAdd
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          image/*:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Add a photo to those of a wine
       tags:
       - Photo
   /api/products/{id}/receipts:
@@ -3825,6 +5950,23 @@ paths:
       summary: Get the stock of a wine
       tags:
       - Stock
+  /api/release-reminders:
+    get:
+      operationId: releaseReminderAll
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/RemindedRelease"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the releases that the customer will be reminded of
+      tags:
+      - ReleaseReminder
   /api/replenishments:
     get:
       operationId: replenishmentList
@@ -3881,6 +6023,55 @@ paths:
       summary: List the requests to the factory
       tags:
       - Replenishment
+  /api/reports/sales:
+    get:
+      operationId: salesReportSales
+      parameters:
+      - in: query
+        name: from
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date
+      - in: query
+        name: until
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date
+      - in: query
+        name: eventId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 100
+          maximum: 10000
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SalesReport"
+          description: The answer is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Report what was sold, by wine, customer, release and day"
+      tags:
+      - SalesReport
   /api/restock-subscriptions:
     get:
       operationId: restockSubscriptionAll
@@ -4356,6 +6547,335 @@ paths:
       summary: Create an account for a provider's login
       tags:
       - Provider
+  /api/settings:
+    get:
+      operationId: settingsFind
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the shop's settings
+      tags:
+      - Settings
+  /api/settings/age:
+    put:
+      operationId: settingsSaveAge
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditAgeForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Save what needs a proof of age
+      tags:
+      - Settings
+  /api/settings/changes:
+    get:
+      operationId: settingsChanges
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfSettingsChange"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "List the changes of the settings, newest first"
+      tags:
+      - Settings
+  /api/settings/delivery:
+    put:
+      operationId: settingsSaveDelivery
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditDeliveryForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Save the cost and the countries of delivery
+      tags:
+      - Settings
+  /api/settings/limits:
+    put:
+      operationId: settingsSaveLimits
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditLimitsForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Save the limits of unpaid and reserved orders
+      tags:
+      - Settings
+  /api/settings/look:
+    put:
+      operationId: settingsSaveLook
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditLookForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Save the shop's name, logo, colour and first page"
+      tags:
+      - Settings
+  /api/settings/merchant:
+    put:
+      operationId: settingsSaveMerchant
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditMerchantForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Save the seller's particulars
+      tags:
+      - Settings
+  /api/settings/opening:
+    put:
+      operationId: settingsSaveOpening
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditOpeningForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Open the shop, or close it to visitors"
+      tags:
+      - Settings
+  /api/settings/pickup:
+    put:
+      operationId: settingsSavePickup
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditPickupForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Save the stores and their hours
+      tags:
+      - Settings
+  /api/settings/pictures:
+    post:
+      operationId: shopPictureUpload
+      requestBody:
+        content:
+          image/*:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UploadedPicture"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Upload a logo or a picture for the first page
+      tags:
+      - ShopPicture
+  /api/settings/privacy:
+    put:
+      operationId: settingsPublishPrivacy
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditLegalTextForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Publish a new version of the privacy policy
+      tags:
+      - Settings
+  /api/settings/region:
+    put:
+      operationId: settingsSaveRegion
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditRegionForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Save the country, the time zone and the currency"
+      tags:
+      - Settings
+  /api/settings/terms:
+    put:
+      operationId: settingsPublishTerms
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditLegalTextForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Publish a new version of the terms of sale
+      tags:
+      - Settings
+  /api/settings/times-to-pay:
+    put:
+      operationId: settingsSaveTimesToPay
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditTimesToPayForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Save the times to pay
+      tags:
+      - Settings
+  /api/settings/vat:
+    put:
+      operationId: settingsSaveVat
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditVatForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Save the VAT rate
+      tags:
+      - Settings
   /api/shipments/imports:
     post:
       operationId: shipmentImportImportFile
@@ -4367,6 +6887,23 @@ paths:
           type: string
           maxLength: 100
           minLength: 0
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
       requestBody:
         content:
           application/octet-stream:
@@ -4386,6 +6923,46 @@ paths:
       summary: Import a carrier's file of tracking numbers
       tags:
       - ShipmentImport
+  /api/shipments/imports/columns:
+    post:
+      operationId: shipmentImportColumns
+      parameters:
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FilePreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Show the columns of a carrier's file
+      tags:
+      - ShipmentImport
   /api/shop:
     get:
       operationId: shopSeller
@@ -4400,6 +6977,33 @@ paths:
           $ref: "#/components/responses/Problem"
       security: []
       summary: Get the seller and the terms under which the shop sells
+      tags:
+      - Shop
+  /api/shop/pictures/{name}:
+    get:
+      operationId: shopPicture
+      parameters:
+      - in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            image/png:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the shop's logo or the picture of its first page
       tags:
       - Shop
   /api/shop/privacy:
@@ -4602,6 +7206,13 @@ paths:
   /api/stores:
     get:
       operationId: fulfilmentStores
+      parameters:
+      - in: query
+        name: all
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           content:
@@ -4701,6 +7312,177 @@ paths:
       summary: Confirm an e-mail address with the token of its link
       tags:
       - Member
+  /api/users/directory/entries:
+    post:
+      operationId: directoryDirectoryEntries
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WantedEntries"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/DirectoryEntry"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the directory's entries of some members
+      tags:
+      - Directory
+  /api/users/directory/ids:
+    get:
+      operationId: directoryMatchingMembers
+      parameters:
+      - in: query
+        name: group
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - in: query
+        name: only
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - CONSENTING
+          - NOT_CONSENTING
+          - UNCLAIMED
+      - in: query
+        name: byName
+        required: false
+        schema:
+          type:
+          - boolean
+          - "null"
+      - in: query
+        name: limit
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MatchingMembers"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the ids of the members who match a filter
+      tags:
+      - Directory
+  /api/users/imports:
+    post:
+      operationId: customerImportImportCustomers
+      parameters:
+      - in: query
+        name: group
+        required: false
+        schema:
+          type: string
+      - in: query
+        name: locale
+        required: false
+        schema:
+          type: string
+          pattern: ^(?:ko|en)$
+      - in: query
+        name: dryRun
+        required: false
+        schema:
+          type: boolean
+          default: false
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportedCustomers"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Import a file of customers
+      tags:
+      - CustomerImport
+  /api/users/imports/columns:
+    post:
+      operationId: customerImportCustomerColumns
+      parameters:
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FilePreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Show the columns of a file of customers
+      tags:
+      - CustomerImport
   /api/users/lookups:
     post:
       operationId: memberLookUp
@@ -4775,6 +7557,27 @@ paths:
       summary: "Change the member's name, language or password"
       tags:
       - Member
+  /api/users/me/advertising:
+    put:
+      operationId: advertisingDecideOnAdvertising
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AdvertisingWish"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Give or withdraw the consent to advertising
+      tags:
+      - Advertising
   /api/users/me/confirmations:
     post:
       operationId: memberSendLinkAgain
@@ -4895,6 +7698,21 @@ paths:
       summary: Unlink a provider from the account
       tags:
       - Provider
+  /api/users/me/record:
+    get:
+      operationId: customerRecordOwnRecord
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CustomerRecord"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get what the merchant keeps about the member
+      tags:
+      - CustomerRecord
   /api/users/me/second-factor:
     delete:
       operationId: secondFactorRemove
@@ -4993,6 +7811,23 @@ paths:
       tags:
       - Member
   /api/users/{id}:
+    delete:
+      operationId: customerRecordDeleteUnclaimed
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Delete an imported account that has not been claimed
+      tags:
+      - CustomerRecord
     get:
       operationId: memberOne
       parameters:
@@ -5014,6 +7849,88 @@ paths:
       summary: Get a member
       tags:
       - Member
+  /api/users/{id}/advertising-consent:
+    delete:
+      operationId: customerRecordWithdrawConsent
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Withdraw a customer's consent to advertising
+      tags:
+      - CustomerRecord
+  /api/users/{id}/claim-links:
+    post:
+      operationId: customerRecordSendClaimLink
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "202":
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Send a customer the link that claims an imported account
+      tags:
+      - CustomerRecord
+  /api/users/{id}/note:
+    put:
+      operationId: customerRecordChangeNote
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CustomerNote"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Replace the note about a customer
+      tags:
+      - CustomerRecord
+  /api/users/{id}/record:
+    get:
+      operationId: customerRecordCustomerRecord
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CustomerRecord"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get what the merchant keeps about a customer
+      tags:
+      - CustomerRecord
   /api/withdrawals:
     get:
       operationId: withdrawalAll
@@ -5028,6 +7945,12 @@ paths:
           - REQUESTED
           - REFUNDED
           - ENDED
+      - in: query
+        name: awaited
+        required: false
+        schema:
+          type: boolean
+          default: false
       - in: query
         name: page
         required: false
@@ -5110,6 +8033,34 @@ paths:
       summary: "Receive returned bottles, and refund them"
       tags:
       - Withdrawal
+  /api/withdrawals/{id}/refusal:
+    post:
+      operationId: withdrawalRefuse
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WithdrawalRefusal"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Withdrawal"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Refuse a return
+      tags:
+      - Withdrawal
 components:
   responses:
     Problem:
@@ -5127,6 +8078,73 @@ components:
           format: password
       required:
       - token
+    Account:
+      type: object
+      properties:
+        consenting:
+          type: boolean
+        email:
+          type: string
+        groups:
+          type: array
+          items:
+            type: string
+            format: uuid
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        note:
+          type: string
+        unclaimed:
+          type: boolean
+      required:
+      - consenting
+      - email
+      - groups
+      - id
+      - name
+      - unclaimed
+    AccountClaim:
+      type: object
+      properties:
+        advertising:
+          type: boolean
+        locale:
+          type: string
+          enum:
+          - ko
+          - en
+        name:
+          type: string
+          maxLength: 100
+          minLength: 1
+        password:
+          type: string
+          format: password
+          maxLength: 128
+          minLength: 10
+        token:
+          type: string
+          format: password
+      required:
+      - name
+      - password
+      - token
+    AccountToClaim:
+      type: object
+      properties:
+        advertising:
+          type: boolean
+        email:
+          type: string
+        name:
+          type: string
+      required:
+      - advertising
+      - email
+      - name
     AccountToLink:
       type: object
       properties:
@@ -5142,6 +8160,20 @@ components:
       required:
       - email
       - password
+    Acknowledgement:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+        reason:
+          type: string
+      required:
+      - at
+      - by
+      - reason
     Action:
       type: object
       properties:
@@ -5221,6 +8253,55 @@ components:
       required:
       - countries
       - withoutPostalCode
+    AdvertisingChoice:
+      type: object
+      properties:
+        agreed:
+          type: boolean
+        decidedAt:
+          type: string
+          format: date-time
+        source:
+          type: string
+          enum:
+          - SIGN_UP
+          - ACCOUNT
+          - LINK
+          - STAFF
+          - IMPORT
+      required:
+      - agreed
+      - decidedAt
+      - source
+    AdvertisingWish:
+      type: object
+      properties:
+        agreed:
+          type: boolean
+      required:
+      - agreed
+    AgeForm:
+      type: object
+      properties:
+        adultCheck:
+          type: string
+          enum:
+          - "OFF"
+          - ORDER
+          - ACCESS
+      required:
+      - adultCheck
+    AgeRule:
+      type: object
+      properties:
+        adultCheck:
+          type: string
+          enum:
+          - "OFF"
+          - ORDER
+          - ACCESS
+      required:
+      - adultCheck
     AllocationTotals:
       type: object
       properties:
@@ -5271,6 +8352,8 @@ components:
           format: uuid
         leftover:
           $ref: "#/components/schemas/Leftover"
+        message:
+          type: string
         name:
           type: string
         price:
@@ -5307,6 +8390,146 @@ components:
       - quantity
       - startsAt
       - status
+    AnnouncementDraft:
+      type: object
+      properties:
+        eventId:
+          type: string
+          format: uuid
+        groupId:
+          type: string
+          format: uuid
+        message:
+          $ref: "#/components/schemas/AnnouncementMessage"
+        productIds:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 6
+          minItems: 0
+        subject:
+          $ref: "#/components/schemas/AnnouncementSubject"
+      required:
+      - message
+      - subject
+    AnnouncementEstimate:
+      type: object
+      properties:
+        lastAt:
+          type: string
+          format: date-time
+        late:
+          type: boolean
+        leftOut:
+          type: integer
+          format: int32
+        opensAt:
+          type: string
+          format: date-time
+        perSecond:
+          type: number
+          format: double
+        recipients:
+          type: integer
+          format: int32
+        seconds:
+          type: integer
+          format: int64
+      required:
+      - lastAt
+      - late
+      - leftOut
+      - perSecond
+      - recipients
+      - seconds
+    AnnouncementMessage:
+      type: object
+      properties:
+        en:
+          type: string
+          maxLength: 2000
+          minLength: 0
+        ko:
+          type: string
+          maxLength: 2000
+          minLength: 0
+    AnnouncementSending:
+      type: object
+      properties:
+        sendAt:
+          type: string
+          format: date-time
+    AnnouncementSubject:
+      type: object
+      properties:
+        en:
+          type: string
+          maxLength: 100
+          minLength: 0
+        ko:
+          type: string
+          maxLength: 100
+          minLength: 0
+    AnnouncementView:
+      type: object
+      properties:
+        changedBy:
+          type: string
+        eventId:
+          type: string
+          format: uuid
+        groupId:
+          type: string
+          format: uuid
+        id:
+          type: string
+          format: uuid
+        message:
+          $ref: "#/components/schemas/AnnouncementMessage"
+        productIds:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 6
+          minItems: 0
+        recipients:
+          type: integer
+          format: int32
+        sendAt:
+          type: string
+          format: date-time
+        sent:
+          type: integer
+          format: int32
+        status:
+          type: string
+          enum:
+          - DRAFT
+          - SCHEDULED
+          - SENDING
+          - SENT
+          - STOPPED
+        stopReason:
+          type: string
+          enum:
+          - STAFF
+          - NOTHING_TO_ANNOUNCE
+        subject:
+          $ref: "#/components/schemas/AnnouncementSubject"
+        waiting:
+          type: integer
+          format: int32
+      required:
+      - changedBy
+      - id
+      - message
+      - recipients
+      - sent
+      - status
+      - subject
+      - waiting
     Attempt:
       type: object
       properties:
@@ -5381,6 +8604,28 @@ components:
       required:
       - productId
       - quantity
+    Box:
+      type: object
+      properties:
+        apart:
+          type: array
+          items:
+            $ref: "#/components/schemas/OrderView"
+        together:
+          type: array
+          items:
+            $ref: "#/components/schemas/OrderView"
+      required:
+      - apart
+      - together
+    BoxChoice:
+      type: object
+      properties:
+        orderId:
+          type: string
+          format: uuid
+      required:
+      - orderId
     CallOffView:
       type: object
       properties:
@@ -5505,12 +8750,18 @@ components:
       type: object
       properties:
         abv:
-          type: number
+          type:
+          - number
+          - "null"
         advertised:
           type: boolean
         available:
           type: integer
           format: int32
+        barcode:
+          type:
+          - string
+          - "null"
         bottleMl:
           type: integer
           format: int32
@@ -5555,10 +8806,18 @@ components:
         packSize:
           type: integer
           format: int32
+        pairings:
+          type: array
+          items:
+            type: string
         photo:
           type:
           - string
           - "null"
+        photos:
+          type: array
+          items:
+            type: string
         price:
           type: integer
           format: int64
@@ -5575,10 +8834,26 @@ components:
           - "null"
         region:
           type: string
+        scores:
+          type: array
+          items:
+            $ref: "#/components/schemas/Score"
         sku:
           type:
           - string
           - "null"
+        tastingNote:
+          type:
+          - string
+          - "null"
+        tastingNoteKo:
+          type:
+          - string
+          - "null"
+        title:
+          type: string
+        titleKo:
+          type: string
         type:
           type: string
           enum:
@@ -5600,6 +8875,7 @@ components:
       - abv
       - advertised
       - available
+      - barcode
       - bottleMl
       - country
       - description
@@ -5613,13 +8889,20 @@ components:
       - nameKo
       - nonVintage
       - packSize
+      - pairings
       - photo
+      - photos
       - price
       - priceBefore
       - producer
       - producerKo
       - region
+      - scores
       - sku
+      - tastingNote
+      - tastingNoteKo
+      - title
+      - titleKo
       - type
       - vintage
       - waiting
@@ -5632,6 +8915,8 @@ components:
           type: boolean
         name:
           type: string
+        offenders:
+          $ref: "#/components/schemas/Offenders"
       required:
       - detail
       - holds
@@ -5672,6 +8957,89 @@ components:
       required:
       - email
       - row
+    Checklist:
+      type: object
+      properties:
+        gaps:
+          type: array
+          items:
+            type: string
+            enum:
+            - SELLER
+            - SHOP_NAME
+            - REGION
+            - FULFILMENT
+            - TERMS
+            - PRIVACY
+            - AGE_CHECK
+            - TRIAL_ORDER
+        missingParticulars:
+          type: array
+          items:
+            type: string
+        settings:
+          $ref: "#/components/schemas/ShopSettings"
+        trialOrder:
+          $ref: "#/components/schemas/TrialOrder"
+      required:
+      - gaps
+      - missingParticulars
+      - settings
+    Choice:
+      type: object
+      properties:
+        en:
+          type: string
+        ko:
+          type: string
+        wines:
+          type: integer
+          format: int32
+      required:
+      - en
+      - ko
+      - wines
+    Choices:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Choice"
+        total:
+          type: integer
+          format: int32
+      required:
+      - content
+      - total
+    ChosenRepair:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^(?:[A-Z_]{1,50})$"
+        service:
+          type: string
+          maxLength: 50
+          minLength: 1
+          pattern: ^\s*\S
+        version:
+          type: string
+          pattern: "^(?:[0-9a-f]{16})$"
+      required:
+      - name
+      - service
+      - version
+    ClaimLinkRequest:
+      type: object
+      properties:
+        customerId:
+          type: string
+          format: uuid
+        email:
+          type: string
+          format: email
+          maxLength: 254
     ClaimResponse:
       type: object
       properties:
@@ -5687,6 +9055,25 @@ components:
           format: int64
       required:
       - outcome
+    ClaimToken:
+      type: object
+      properties:
+        token:
+          type: string
+          format: password
+      required:
+      - token
+    ClockOffset:
+      type: object
+      properties:
+        aheadMillis:
+          type: integer
+          format: int64
+        server:
+          type: string
+      required:
+      - aheadMillis
+      - server
     CloseCampaign:
       type: object
       properties:
@@ -5747,6 +9134,23 @@ components:
           format: password
       required:
       - code
+    Conditions:
+      type: object
+      properties:
+        deliveryCost:
+          type: integer
+          format: int64
+        deliveryFreeFrom:
+          type: integer
+          format: int64
+        vatPercent:
+          type: number
+        withdrawalDays:
+          type: integer
+          format: int32
+      required:
+      - deliveryCost
+      - withdrawalDays
     Confirmation:
       type: object
       properties:
@@ -5755,6 +9159,19 @@ components:
           format: password
       required:
       - token
+    Contact:
+      type: object
+      properties:
+        email:
+          type: string
+        locale:
+          type: string
+        name:
+          type: string
+      required:
+      - email
+      - locale
+      - name
     Correction:
       type: object
       properties:
@@ -5840,6 +9257,164 @@ components:
       - campaignId
       - name
       - validUntil
+    CustomerGroup:
+      type: object
+      properties:
+        consenting:
+          type: integer
+          format: int32
+        id:
+          type: string
+          format: uuid
+        members:
+          type: integer
+          format: int32
+        name:
+          type: string
+      required:
+      - consenting
+      - id
+      - members
+      - name
+    CustomerLimits:
+      type: object
+      properties:
+        bottlesMax:
+          type: integer
+          format: int32
+        lapsedOrdersMax:
+          type: integer
+          format: int32
+        pause:
+          type: string
+          format: duration
+        reservedUnitsMax:
+          type: integer
+          format: int32
+      required:
+      - bottlesMax
+      - lapsedOrdersMax
+      - pause
+      - reservedUnitsMax
+    CustomerNote:
+      type: object
+      properties:
+        note:
+          type: string
+          maxLength: 2000
+          minLength: 0
+          pattern: "^(?:[\\P{Cc}\\s]*)$"
+      required:
+      - note
+    CustomerRecord:
+      type: object
+      properties:
+        advertising:
+          type: array
+          items:
+            $ref: "#/components/schemas/AdvertisingChoice"
+        groups:
+          type: array
+          items:
+            type: string
+        importedAt:
+          type: string
+          format: date-time
+        note:
+          type: string
+      required:
+      - advertising
+      - groups
+    CustomerRemark:
+      type: object
+      properties:
+        count:
+          type: integer
+          format: int32
+        leftOut:
+          type: boolean
+        remark:
+          type: string
+          enum:
+          - NO_ADDRESS
+          - REPEATED
+          - LEFT
+          - NOT_CONFIRMED
+          - SAME_MAILBOX
+          - UNUSABLE_NAME
+          - CONSENT_WITHOUT_DATE
+          - UNREADABLE_DATE
+          - DECIDED_SINCE
+          - OLD_CONSENT
+          - GROUP_LEFT_OUT
+          - NOTE_LEFT_OUT
+        rows:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedRow"
+      required:
+      - count
+      - leftOut
+      - remark
+      - rows
+    CustomerSales:
+      type: object
+      properties:
+        customerId:
+          type: string
+          format: uuid
+        email:
+          type: string
+        figures:
+          $ref: "#/components/schemas/SalesFigures"
+        name:
+          type: string
+      required:
+      - customerId
+      - figures
+    DatabaseState:
+      type: object
+      properties:
+        differingClocks:
+          type: array
+          items:
+            $ref: "#/components/schemas/ClockOffset"
+        rewind:
+          $ref: "#/components/schemas/Rewind"
+        service:
+          type: string
+      required:
+      - differingClocks
+      - service
+    Databases:
+      type: object
+      properties:
+        databases:
+          type: array
+          items:
+            $ref: "#/components/schemas/DatabaseState"
+        unavailable:
+          type: array
+          items:
+            type: string
+      required:
+      - databases
+      - unavailable
+    DaySales:
+      type: object
+      properties:
+        day:
+          type: string
+          format: date
+        figures:
+          $ref: "#/components/schemas/SalesFigures"
+        startsAt:
+          type: string
+          format: date-time
+      required:
+      - day
+      - figures
+      - startsAt
     DeadLetterPage:
       type: object
       properties:
@@ -5916,6 +9491,31 @@ components:
           - CLOSED
       required:
       - status
+    DeliveryForm:
+      type: object
+      properties:
+        cost:
+          type: integer
+          format: int64
+          maximum: 1000000000
+          minimum: 0
+        countries:
+          type: array
+          items:
+            type: string
+          maxItems: 250
+          minItems: 0
+        freeFrom:
+          type: integer
+          format: int64
+          maximum: 1000000000
+          minimum: 0
+        offered:
+          type: boolean
+      required:
+      - cost
+      - countries
+      - offered
     DeliveryNotice:
       type: object
       properties:
@@ -5936,6 +9536,53 @@ components:
       - deliveryId
       - productId
       - quantity
+    DeliveryOffer:
+      type: object
+      properties:
+        cost:
+          type: integer
+          format: int64
+        countries:
+          type: array
+          items:
+            type: string
+        freeFrom:
+          type: integer
+          format: int64
+        offered:
+          type: boolean
+      required:
+      - cost
+      - countries
+      - offered
+    DirectoryEntry:
+      type: object
+      properties:
+        consenting:
+          type: boolean
+        email:
+          type: string
+        groups:
+          type: array
+          items:
+            type: string
+            format: uuid
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+        note:
+          type: string
+        unclaimed:
+          type: boolean
+      required:
+      - consenting
+      - email
+      - groups
+      - id
+      - name
+      - unclaimed
     Discard:
       type: object
       properties:
@@ -5978,6 +9625,138 @@ components:
       required:
       - address
       - id
+    EditAgeForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/AgeForm"
+      required:
+      - basedOn
+      - value
+    EditDeliveryForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/DeliveryForm"
+      required:
+      - basedOn
+      - value
+    EditLegalTextForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/LegalTextForm"
+      required:
+      - basedOn
+      - value
+    EditLimitsForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/LimitsForm"
+      required:
+      - basedOn
+      - value
+    EditLookForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/LookForm"
+      required:
+      - basedOn
+      - value
+    EditMerchantForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/MerchantForm"
+      required:
+      - basedOn
+      - value
+    EditOpeningForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/OpeningForm"
+      required:
+      - basedOn
+      - value
+    EditPickupForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/PickupForm"
+      required:
+      - basedOn
+      - value
+    EditRegionForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/RegionForm"
+      required:
+      - basedOn
+      - value
+    EditTimesToPayForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/TimesToPayForm"
+      required:
+      - basedOn
+      - value
+    EditVatForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/VatForm"
+      required:
+      - basedOn
+      - value
     Enrolment:
       type: object
       properties:
@@ -6033,6 +9812,10 @@ components:
         endsAt:
           type: string
           format: date-time
+        message:
+          type:
+          - string
+          - "null"
         name:
           type: string
           maxLength: 200
@@ -6169,6 +9952,129 @@ components:
       - status
       - waiting
       - waitingLine
+    ExampleRow:
+      type: object
+      properties:
+        changes:
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangedCell"
+        row:
+          type: integer
+          format: int32
+        wine:
+          type: object
+          additionalProperties:
+            type: string
+      required:
+      - changes
+      - row
+      - wine
+    FileColumn:
+      type: object
+      properties:
+        examples:
+          type: array
+          items:
+            type: string
+        number:
+          type: integer
+          format: int32
+        title:
+          type: string
+      required:
+      - examples
+      - number
+      - title
+    FileField:
+      type: object
+      properties:
+        column:
+          type: integer
+          format: int32
+        name:
+          type: string
+        required:
+          type: boolean
+      required:
+      - name
+      - required
+    FilePreview:
+      type: object
+      properties:
+        columns:
+          type: array
+          items:
+            $ref: "#/components/schemas/FileColumn"
+        fields:
+          type: array
+          items:
+            $ref: "#/components/schemas/FileField"
+        remembered:
+          type: boolean
+        rows:
+          type: integer
+          format: int32
+        titleRow:
+          type: integer
+          format: int32
+        topRows:
+          type: array
+          items:
+            $ref: "#/components/schemas/FileRow"
+      required:
+      - columns
+      - fields
+      - remembered
+      - rows
+      - titleRow
+      - topRows
+    FileRow:
+      type: object
+      properties:
+        number:
+          type: integer
+          format: int32
+        text:
+          type: string
+      required:
+      - number
+      - text
+    Finding:
+      type: object
+      properties:
+        acknowledgement:
+          $ref: "#/components/schemas/Acknowledgement"
+        detail:
+          type: string
+        foundAt:
+          type: string
+          format: date-time
+        id:
+          type: string
+          format: uuid
+        repair:
+          $ref: "#/components/schemas/RepairRun"
+        resolvedAt:
+          type: string
+          format: date-time
+        rule:
+          type: string
+        status:
+          type: string
+          enum:
+          - OPEN
+          - ACKNOWLEDGED
+          - RESOLVED
+        subject:
+          type: string
+      required:
+      - detail
+      - foundAt
+      - id
+      - rule
+      - status
+      - subject
     Findings:
       type: object
       properties:
@@ -6272,6 +10178,46 @@ components:
           - DELIVERY
       required:
       - type
+    GroupChange:
+      type: object
+      properties:
+        add:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 1000
+          minItems: 0
+        remove:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 1000
+          minItems: 0
+    GroupMember:
+      type: object
+      properties:
+        email:
+          type: string
+        id:
+          type: string
+          format: uuid
+        name:
+          type: string
+      required:
+      - email
+      - id
+      - name
+    GroupName:
+      type: object
+      properties:
+        name:
+          type: string
+          maxLength: 60
+          minLength: 0
+      required:
+      - name
     HandOver:
       type: object
       properties:
@@ -6332,12 +10278,125 @@ components:
             type: string
       required:
       - parameters
+    ImportJob:
+      type: object
+      properties:
+        changed:
+          type: integer
+          format: int32
+        created:
+          type: integer
+          format: int32
+        endedAt:
+          type: string
+          format: date-time
+        id:
+          type: string
+          format: uuid
+        leftOut:
+          type: integer
+          format: int32
+        startedAt:
+          type: string
+          format: date-time
+        status:
+          type: string
+          enum:
+          - RUNNING
+          - DONE
+          - CANCELLED
+        unchanged:
+          type: integer
+          format: int32
+        waiting:
+          type: integer
+          format: int32
+      required:
+      - changed
+      - created
+      - id
+      - leftOut
+      - startedAt
+      - status
+      - unchanged
+      - waiting
+    ImportPreview:
+      type: object
+      properties:
+        changed:
+          type: integer
+          format: int32
+        created:
+          type: integer
+          format: int32
+        examples:
+          type: array
+          items:
+            $ref: "#/components/schemas/ExampleRow"
+        leftOut:
+          type: integer
+          format: int32
+        remarked:
+          type: array
+          items:
+            $ref: "#/components/schemas/RemarkedRow"
+        unchanged:
+          type: integer
+          format: int32
+      required:
+      - changed
+      - created
+      - examples
+      - leftOut
+      - remarked
+      - unchanged
+    ImportRemark:
+      type: object
+      properties:
+        code:
+          type: string
+          enum:
+          - MISSING
+          - INVALID
+          - OTHER_CURRENCY
+          - LOST_LETTERS
+          - UNKNOWN_ID
+          - DUPLICATE
+          - AMBIGUOUS
+          - OTHER_WINE
+          - WINE_IN_USE
+          - CHANGED_MEANWHILE
+          - UNLIKELY
+          - IGNORED
+          - UNKNOWN_COUNTRY
+          - NO_PRODUCER
+          - NEW_NUMBER
+          - STOCK_KEPT
+          - EXTRA_CELLS
+        fault:
+          type: boolean
+        field:
+          type: string
+        message:
+          type: string
+        value:
+          type: string
+      required:
+      - code
+      - fault
+      - field
+      - message
+      - value
     Imported:
       type: object
       properties:
         changed:
           type: integer
           format: int32
+        columnsLeftOut:
+          type: array
+          items:
+            type: string
         created:
           type: integer
           format: int32
@@ -6348,11 +10407,42 @@ components:
         unchanged:
           type: integer
           format: int32
+        warnings:
+          type: array
+          items:
+            $ref: "#/components/schemas/InvalidCell"
       required:
       - changed
+      - columnsLeftOut
       - created
       - rows
       - unchanged
+      - warnings
+    ImportedCustomers:
+      type: object
+      properties:
+        added:
+          type: integer
+          format: int32
+        consents:
+          type: integer
+          format: int32
+        remarks:
+          type: array
+          items:
+            $ref: "#/components/schemas/CustomerRemark"
+        unchanged:
+          type: integer
+          format: int32
+        updated:
+          type: integer
+          format: int32
+      required:
+      - added
+      - consents
+      - remarks
+      - unchanged
+      - updated
     ImportedParcel:
       type: object
       properties:
@@ -6389,10 +10479,13 @@ components:
           - TOO_MANY_PARCELS
           - SHIPPED_OTHERWISE
           - WITHDRAWN
+          - NUMBER_IN_USE
+          - BOX_NOT_PACKED
           - WRONG_STATUS
           - ON_HOLD
           - PICKUP
           - ADDRESS_CHANGED
+          - CONTENTS_CHANGED
         row:
           type: integer
           format: int32
@@ -6415,6 +10508,8 @@ components:
           format: uuid
         name:
           type: string
+        producer:
+          type: string
         row:
           type: integer
           format: int32
@@ -6423,10 +10518,15 @@ components:
           format: int32
       required:
       - name
+      - producer
       - row
     ImportedShipments:
       type: object
       properties:
+        columnsLeftOut:
+          type: array
+          items:
+            type: string
         rows:
           type: array
           items:
@@ -6435,8 +10535,23 @@ components:
           type: integer
           format: int64
       required:
+      - columnsLeftOut
       - rows
       - shipped
+    InvalidCell:
+      type: object
+      properties:
+        field:
+          type: string
+        message:
+          type: string
+        row:
+          type: integer
+          format: int32
+      required:
+      - field
+      - message
+      - row
     Invitation:
       type: object
       properties:
@@ -6488,6 +10603,37 @@ components:
           - STAFF
       required:
       - to
+    LegalText:
+      type: object
+      properties:
+        earlierVersions:
+          type: array
+          items:
+            type: string
+        text:
+          $ref: "#/components/schemas/Translations"
+        version:
+          type: string
+      required:
+      - earlierVersions
+      - text
+      - version
+    LegalTextForm:
+      type: object
+      properties:
+        en:
+          type: string
+          maxLength: 60000
+          minLength: 1
+          pattern: ^\s*\S
+        ko:
+          type: string
+          maxLength: 40000
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - en
+      - ko
     LegalTextView:
       type: object
       properties:
@@ -6503,6 +10649,13 @@ components:
       - text
       - version
       - versions
+    LegalTexts:
+      type: object
+      properties:
+        privacy:
+          $ref: "#/components/schemas/LegalText"
+        terms:
+          $ref: "#/components/schemas/LegalText"
     Lift:
       type: object
       properties:
@@ -6513,6 +10666,32 @@ components:
           pattern: ^\s*\S
       required:
       - reason
+    LimitsForm:
+      type: object
+      properties:
+        bottlesMax:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+        lapsedOrdersMax:
+          type: integer
+          format: int32
+          maximum: 1000
+          minimum: 0
+        pause:
+          type: string
+          format: duration
+        reservedUnitsMax:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 1
+      required:
+      - bottlesMax
+      - lapsedOrdersMax
+      - pause
+      - reservedUnitsMax
     Line:
       type: object
       properties:
@@ -6542,6 +10721,11 @@ components:
           format: int64
         name:
           type: string
+        nameKo:
+          type: string
+        packSize:
+          type: integer
+          format: int32
         productId:
           type: string
           format: uuid
@@ -6563,6 +10747,8 @@ components:
     Listed:
       type: object
       properties:
+        acknowledged:
+          type: boolean
         amount:
           type: integer
           format: int64
@@ -6584,6 +10770,8 @@ components:
         providerAmount:
           type: integer
           format: int64
+        providerReference:
+          type: string
         providerStatus:
           type: string
           enum:
@@ -6602,12 +10790,23 @@ components:
           - RETURNING
           - RETURNED
       required:
+      - acknowledged
       - amount
       - foundAt
       - id
       - kind
       - providerAmount
       - providerStatus
+    ListedCustomer:
+      type: object
+      properties:
+        account:
+          $ref: "#/components/schemas/Account"
+        spending:
+          $ref: "#/components/schemas/Spending"
+      required:
+      - account
+      - spending
     ListedShare:
       type: object
       properties:
@@ -6819,6 +11018,44 @@ components:
       - id
       - name
       - nameKo
+    Look:
+      type: object
+      properties:
+        accent:
+          type: string
+        intro:
+          $ref: "#/components/schemas/Translations"
+        logo:
+          type: string
+        name:
+          type: string
+        picture:
+          type: string
+      required:
+      - name
+    LookForm:
+      type: object
+      properties:
+        accent:
+          type: string
+          pattern: "^(?:#[0-9a-fA-F]{6})$"
+        intro:
+          $ref: "#/components/schemas/ShortText"
+        logo:
+          type: string
+          maxLength: 80
+          minLength: 0
+        name:
+          type: string
+          maxLength: 60
+          minLength: 1
+          pattern: "^(?:[^\\x00-\\x1f]*)$"
+        picture:
+          type: string
+          maxLength: 80
+          minLength: 0
+      required:
+      - name
     Lookup:
       type: object
       properties:
@@ -6835,6 +11072,19 @@ components:
             format: uuid
           maxItems: 1000
           minItems: 0
+    MailPreview:
+      type: object
+      properties:
+        html:
+          type: string
+        subject:
+          type: string
+        text:
+          type: string
+      required:
+      - html
+      - subject
+      - text
     MailSummary:
       type: object
       properties:
@@ -6881,6 +11131,23 @@ components:
       - id
       - kind
       - status
+    MailTest:
+      type: object
+      properties:
+        bounced:
+          type: boolean
+        last:
+          $ref: "#/components/schemas/MailSummary"
+        provider:
+          type: string
+          enum:
+          - NONE
+          - SIMULATOR
+          - SES
+          - SMTP
+      required:
+      - bounced
+      - provider
     MailText:
       type: object
       properties:
@@ -6888,6 +11155,70 @@ components:
           type: string
       required:
       - text
+    MatchingMembers:
+      type: object
+      properties:
+        ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+        total:
+          type: integer
+          format: int64
+      required:
+      - ids
+      - total
+    Merchant:
+      type: object
+      properties:
+        address:
+          type: string
+        businessNumber:
+          type: string
+        email:
+          type: string
+        mailOrderNumber:
+          type: string
+        name:
+          type: string
+        phone:
+          type: string
+        representative:
+          type: string
+    MerchantForm:
+      type: object
+      properties:
+        address:
+          type: string
+          maxLength: 300
+          minLength: 0
+        businessNumber:
+          type: string
+          maxLength: 60
+          minLength: 0
+        email:
+          type: string
+          format: email
+          maxLength: 254
+          minLength: 0
+        mailOrderNumber:
+          type: string
+          maxLength: 60
+          minLength: 0
+        name:
+          type: string
+          maxLength: 100
+          minLength: 0
+          pattern: "^(?:[^\\x00-\\x1f]*)$"
+        phone:
+          type: string
+          maxLength: 40
+          minLength: 0
+        representative:
+          type: string
+          maxLength: 100
+          minLength: 0
     Message: {}
     MessageView:
       type: object
@@ -6929,6 +11260,26 @@ components:
       - notPaidInTime
       - outOfStock
       - paid
+    MissingTerm:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+          - COUNTRY
+          - REGION
+          - GRAPE
+          - FOOD
+          - CRITIC
+        name:
+          type: string
+        wines:
+          type: integer
+          format: int32
+      required:
+      - kind
+      - name
+      - wines
     MovementView:
       type: object
       properties:
@@ -6959,12 +11310,31 @@ components:
       - kind
       - quantity
       - reference
+    NamedRow:
+      type: object
+      properties:
+        email:
+          type: string
+        row:
+          type: integer
+          format: int32
+      required:
+      - email
+      - row
     Names:
       type: object
       properties:
         country:
           type: string
+        critics:
+          type: array
+          items:
+            type: string
         grapes:
+          type: array
+          items:
+            type: string
+        pairings:
           type: array
           items:
             type: string
@@ -6972,8 +11342,20 @@ components:
           type: string
       required:
       - country
+      - critics
       - grapes
+      - pairings
       - region
+    NewAcknowledgement:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - reason
     NewAddress:
       type: object
       properties:
@@ -7007,6 +11389,23 @@ components:
       - line1
       - phone
       - recipient
+    NewAnnouncementTest:
+      type: object
+      properties:
+        address:
+          type: string
+          format: email
+          maxLength: 254
+          minLength: 1
+          pattern: ^\s*\S
+        language:
+          type: string
+          enum:
+          - KO
+          - EN
+      required:
+      - address
+      - language
     NewCallOff:
       type: object
       properties:
@@ -7030,6 +11429,14 @@ components:
           format: date-time
       required:
       - message
+      - until
+    NewDeadline:
+      type: object
+      properties:
+        until:
+          type: string
+          format: date-time
+      required:
       - until
     NewEntry:
       type: object
@@ -7056,6 +11463,10 @@ components:
           - ALLOCATION
         leftover:
           $ref: "#/components/schemas/Leftover"
+        message:
+          type: string
+          maxLength: 2000
+          minLength: 0
         name:
           type: string
           maxLength: 200
@@ -7176,6 +11587,9 @@ components:
           minLength: 0
         advertised:
           type: boolean
+        barcode:
+          type: string
+          pattern: "^(?:\\d{8}|\\d{12,14})$"
         bottleMl:
           type: integer
           format: int32
@@ -7194,6 +11608,8 @@ components:
           type: string
           maxLength: 4000
           minLength: 0
+        forSale:
+          type: boolean
         grapes:
           type: array
           items:
@@ -7201,7 +11617,7 @@ components:
             maxLength: 60
             minLength: 0
           maxItems: 20
-          minItems: 1
+          minItems: 0
         initialStock:
           type: integer
           format: int32
@@ -7227,6 +11643,14 @@ components:
           format: int32
           maximum: 99
           minimum: 1
+        pairings:
+          type: array
+          items:
+            type: string
+            maxLength: 60
+            minLength: 0
+          maxItems: 20
+          minItems: 0
         price:
           type: integer
           format: int64
@@ -7245,8 +11669,7 @@ components:
         region:
           type: string
           maxLength: 100
-          minLength: 1
-          pattern: ^\s*\S
+          minLength: 0
         reorderPoint:
           type: integer
           format: int32
@@ -7257,6 +11680,12 @@ components:
           format: int32
           maximum: 1000000
           minimum: 1
+        scores:
+          type: array
+          items:
+            $ref: "#/components/schemas/Score"
+          maxItems: 10
+          minItems: 0
         sku:
           type: string
           maxLength: 60
@@ -7266,6 +11695,14 @@ components:
           type: string
           format: email
           maxLength: 254
+          minLength: 0
+        tastingNote:
+          type: string
+          maxLength: 4000
+          minLength: 0
+        tastingNoteKo:
+          type: string
+          maxLength: 4000
           minLength: 0
         type:
           type: string
@@ -7282,15 +11719,25 @@ components:
           maximum: 2100
           minimum: 1800
       required:
-      - abv
       - country
-      - grapes
       - initialStock
       - name
       - price
       - producer
-      - region
       - type
+    NewQuote:
+      type: object
+      properties:
+        besideWithdrawals:
+          type: boolean
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/RequestedLine"
+          maxItems: 20
+          minItems: 1
+      required:
+      - lines
     NewRefund:
       type: object
       properties:
@@ -7298,6 +11745,13 @@ components:
           type: integer
           format: int64
           minimum: 1
+        besideWithdrawals:
+          type: boolean
+        forDelivery:
+          type: boolean
+        forProductId:
+          type: string
+          format: uuid
         lines:
           type: array
           items:
@@ -7318,6 +11772,17 @@ components:
       required:
       - reason
       - restock
+    NewReplacement:
+      type: object
+      properties:
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/RequestedLine"
+          maxItems: 20
+          minItems: 1
+      required:
+      - lines
     NewShare:
       type: object
       properties:
@@ -7345,6 +11810,8 @@ components:
             minLength: 0
           maxItems: 49
           minItems: 0
+        refuseUsedNumbers:
+          type: boolean
         trackingNumber:
           type: string
           maxLength: 100
@@ -7353,6 +11820,71 @@ components:
       required:
       - carrier
       - trackingNumber
+    NewTerm:
+      type: object
+      properties:
+        en:
+          type: string
+          maxLength: 60
+          minLength: 1
+          pattern: "^(?:[^,]*)$"
+        kind:
+          type: string
+          enum:
+          - COUNTRY
+          - REGION
+          - GRAPE
+          - FOOD
+          - CRITIC
+        ko:
+          type: string
+          maxLength: 60
+          minLength: 1
+          pattern: "^(?:[^,]*)$"
+        others:
+          type: array
+          items:
+            type: string
+            maxLength: 60
+            minLength: 0
+            pattern: "^(?:[^,]*)$"
+          maxItems: 10
+          minItems: 0
+        under:
+          type: string
+          maxLength: 60
+          minLength: 0
+      required:
+      - en
+      - kind
+      - ko
+    NewTestMail:
+      type: object
+      properties:
+        address:
+          type: string
+          format: email
+          maxLength: 254
+          minLength: 1
+          pattern: ^\s*\S
+        language:
+          type: string
+          enum:
+          - KO
+          - EN
+      required:
+      - address
+      - language
+    NewUnpaidLimit:
+      type: object
+      properties:
+        bottlesMax:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 1
+      required:
+      - bottlesMax
     NewWish:
       type: object
       properties:
@@ -7363,6 +11895,22 @@ components:
           minimum: 1
       required:
       - quantity
+    NewWriteOff:
+      type: object
+      properties:
+        quantity:
+          type: integer
+          format: int32
+          maximum: 1000000
+          minimum: 1
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - quantity
+      - reason
     Note:
       type: object
       properties:
@@ -7402,6 +11950,19 @@ components:
       - orderId
       - reason
       - status
+    Offenders:
+      type: object
+      properties:
+        named:
+          type: array
+          items:
+            type: string
+        total:
+          type: integer
+          format: int64
+      required:
+      - named
+      - total
     Offered:
       type: object
       properties:
@@ -7419,6 +11980,41 @@ components:
       - delivery
       - deliveryCost
       - pickup
+    OfferedRepair:
+      type: object
+      properties:
+        name:
+          type: string
+        service:
+          type: string
+        steps:
+          type: array
+          items:
+            $ref: "#/components/schemas/RepairStep"
+        title:
+          $ref: "#/components/schemas/LocalizedText"
+        version:
+          type: string
+      required:
+      - name
+      - service
+      - steps
+      - title
+      - version
+    OfferedRepairs:
+      type: object
+      properties:
+        repairs:
+          type: array
+          items:
+            $ref: "#/components/schemas/OfferedRepair"
+        unavailable:
+          type: array
+          items:
+            type: string
+      required:
+      - repairs
+      - unavailable
     OfferedShare:
       type: object
       properties:
@@ -7461,18 +12057,42 @@ components:
       - sagas
       - state
       - stuck
+    Opening:
+      type: object
+      properties:
+        open:
+          type: boolean
+      required:
+      - open
+    OpeningForm:
+      type: object
+      properties:
+        open:
+          type: boolean
+      required:
+      - open
     OrderView:
       type: object
       properties:
         addressChangedAt:
           type: string
           format: date-time
+        boxId:
+          type: string
+          format: uuid
         cancellationMessage:
           type: string
         cancellationNote:
           type: string
+        conditions:
+          $ref: "#/components/schemas/Conditions"
+        contentsChangedAt:
+          type: string
+          format: date-time
         couponCode:
           type: string
+        couponLapsed:
+          type: boolean
         customerId:
           type: string
           format: uuid
@@ -7494,6 +12114,7 @@ components:
           - DISPUTE
           - CHARGEBACK
           - REVIEW
+          - IN_DOUBT
         id:
           type: string
           format: uuid
@@ -7534,6 +12155,9 @@ components:
           - WAIT_EXPIRED
         refunded:
           type: boolean
+        replaces:
+          type: string
+          format: uuid
         shipment:
           $ref: "#/components/schemas/Shipment"
         status:
@@ -7591,6 +12215,8 @@ components:
         granted:
           type: integer
           format: int32
+        message:
+          type: string
         name:
           type: string
         orders:
@@ -7663,6 +12289,36 @@ components:
       - minimumSubtotal
       - used
       - validUntil
+    OwnTerm:
+      type: object
+      properties:
+        en:
+          type: string
+        id:
+          type: string
+          format: uuid
+        kind:
+          type: string
+          enum:
+          - COUNTRY
+          - REGION
+          - GRAPE
+          - FOOD
+          - CRITIC
+        ko:
+          type: string
+        others:
+          type: array
+          items:
+            type: string
+        under:
+          type: string
+      required:
+      - en
+      - id
+      - kind
+      - ko
+      - others
     OwnWish:
       type: object
       properties:
@@ -7709,6 +12365,18 @@ components:
       required:
       - content
       - page
+    PageOfAnnouncementView:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/AnnouncementView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
     PageOfCampaign:
       type: object
       properties:
@@ -7728,6 +12396,18 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/EventView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfFinding:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/Finding"
         page:
           $ref: "#/components/schemas/Page"
       required:
@@ -7757,6 +12437,18 @@ components:
       required:
       - content
       - page
+    PageOfListedCustomer:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/ListedCustomer"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
     PageOfLoggedAction:
       type: object
       properties:
@@ -7776,6 +12468,18 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/MailSummary"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfMissingTerm:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/MissingTerm"
         page:
           $ref: "#/components/schemas/Page"
       required:
@@ -7824,6 +12528,18 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/OwnCoupon"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfOwnTerm:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/OwnTerm"
         page:
           $ref: "#/components/schemas/Page"
       required:
@@ -7884,6 +12600,18 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/SagaView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfSettingsChange:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/SettingsChange"
         page:
           $ref: "#/components/schemas/Page"
       required:
@@ -8117,6 +12845,63 @@ components:
       - commandId
       - direction
       - step
+    PickupForm:
+      type: object
+      properties:
+        collectWithin:
+          type: string
+          format: duration
+        offered:
+          type: boolean
+        stores:
+          type: array
+          items:
+            $ref: "#/components/schemas/StoreForm"
+          maxItems: 30
+          minItems: 0
+      required:
+      - collectWithin
+      - offered
+      - stores
+    PickupOffer:
+      type: object
+      properties:
+        collectWithin:
+          type: string
+          format: duration
+        offered:
+          type: boolean
+        stores:
+          type: array
+          items:
+            $ref: "#/components/schemas/PickupStore"
+      required:
+      - collectWithin
+      - offered
+      - stores
+    PickupStore:
+      type: object
+      properties:
+        address:
+          $ref: "#/components/schemas/Translations"
+        closed:
+          type: boolean
+        hours:
+          $ref: "#/components/schemas/Translations"
+        id:
+          type: string
+          format: uuid
+        licence:
+          type: string
+        name:
+          $ref: "#/components/schemas/Translations"
+      required:
+      - address
+      - closed
+      - hours
+      - id
+      - licence
+      - name
     PickupView:
       type: object
       properties:
@@ -8286,12 +13071,18 @@ components:
       type: object
       properties:
         abv:
-          type: number
+          type:
+          - number
+          - "null"
         advertised:
           type: boolean
         available:
           type: integer
           format: int32
+        barcode:
+          type:
+          - string
+          - "null"
         bottleMl:
           type: integer
           format: int32
@@ -8331,10 +13122,18 @@ components:
         packSize:
           type: integer
           format: int32
+        pairings:
+          type: array
+          items:
+            type: string
         photo:
           type:
           - string
           - "null"
+        photos:
+          type: array
+          items:
+            type: string
         price:
           type: integer
           format: int64
@@ -8351,10 +13150,26 @@ components:
           - "null"
         region:
           type: string
+        scores:
+          type: array
+          items:
+            $ref: "#/components/schemas/Score"
         sku:
           type:
           - string
           - "null"
+        tastingNote:
+          type:
+          - string
+          - "null"
+        tastingNoteKo:
+          type:
+          - string
+          - "null"
+        title:
+          type: string
+        titleKo:
+          type: string
         type:
           type: string
           enum:
@@ -8376,6 +13191,7 @@ components:
       - abv
       - advertised
       - available
+      - barcode
       - bottleMl
       - country
       - description
@@ -8389,13 +13205,20 @@ components:
       - nameKo
       - nonVintage
       - packSize
+      - pairings
       - photo
+      - photos
       - price
       - priceBefore
       - producer
       - producerKo
       - region
+      - scores
       - sku
+      - tastingNote
+      - tastingNoteKo
+      - title
+      - titleKo
       - type
       - vintage
       - waiting
@@ -8403,15 +13226,19 @@ components:
       type: object
       properties:
         abv:
-          type: number
-          maximum: 60
-          minimum: 0
+          type:
+          - number
+          - "null"
         adManagerEmail:
           type:
           - string
           - "null"
         advertised:
           type: boolean
+        barcode:
+          type:
+          - string
+          - "null"
         bottleMl:
           type: integer
           format: int32
@@ -8440,7 +13267,7 @@ components:
             minLength: 0
             pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
           maxItems: 20
-          minItems: 1
+          minItems: 0
         lwin:
           type:
           - string
@@ -8461,11 +13288,24 @@ components:
           format: int32
           maximum: 99
           minimum: 1
+        pairings:
+          type: array
+          items:
+            type: string
+            maxLength: 60
+            minLength: 0
+          maxItems: 20
+          minItems: 0
         price:
           type: integer
           format: int64
           maximum: 1000000000
           minimum: 1
+        priceBefore:
+          type:
+          - integer
+          - "null"
+          format: int64
         producer:
           type: string
           maxLength: 200
@@ -8476,10 +13316,9 @@ components:
           - string
           - "null"
         region:
-          type: string
-          maxLength: 100
-          minLength: 0
-          pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
+          type:
+          - string
+          - "null"
         reorderPoint:
           type:
           - integer
@@ -8490,11 +13329,25 @@ components:
           - integer
           - "null"
           format: int32
+        scores:
+          type: array
+          items:
+            $ref: "#/components/schemas/Score"
+          maxItems: 10
+          minItems: 0
         sku:
           type:
           - string
           - "null"
         stockManagerEmail:
+          type:
+          - string
+          - "null"
+        tastingNote:
+          type:
+          - string
+          - "null"
+        tastingNoteKo:
           type:
           - string
           - "null"
@@ -8517,6 +13370,9 @@ components:
       properties:
         adult:
           type: boolean
+        advertisingConsentAt:
+          type: string
+          format: date-time
         createdAt:
           type: string
           format: date-time
@@ -8529,6 +13385,11 @@ components:
           enum:
           - STANDARD
           - VIP
+        groups:
+          type: array
+          items:
+            type: string
+            format: uuid
         id:
           type: string
           format: uuid
@@ -8548,6 +13409,8 @@ components:
           - CELLAR
           - SUPPORT
           - ADMIN
+        unclaimed:
+          type: boolean
       required:
       - adult
       - createdAt
@@ -8613,6 +13476,8 @@ components:
     ProviderSignUp:
       type: object
       properties:
+        advertising:
+          type: boolean
         email:
           type: string
           format: email
@@ -8630,6 +13495,62 @@ components:
       - email
       - locale
       - name
+    ProviderStatus:
+      type: object
+      properties:
+        detail:
+          type: string
+        provider:
+          type: string
+        state:
+          type: string
+          enum:
+          - WORKS
+          - NOT_SET_UP
+          - KEY_REFUSED
+          - NO_ANSWER
+      required:
+      - provider
+      - state
+    Quote:
+      type: object
+      properties:
+        deliveryCostAdded:
+          type: integer
+          format: int64
+        discountLost:
+          type: integer
+          format: int64
+        refund:
+          type: integer
+          format: int64
+        shortfall:
+          type: integer
+          format: int64
+        total:
+          type: integer
+          format: int64
+      required:
+      - deliveryCostAdded
+      - discountLost
+      - refund
+      - shortfall
+      - total
+    RaisedLimit:
+      type: object
+      properties:
+        bottlesMax:
+          type: integer
+          format: int32
+        setAt:
+          type: string
+          format: date-time
+        setBy:
+          type: string
+      required:
+      - bottlesMax
+      - setAt
+      - setBy
     Reason:
       type: object
       properties:
@@ -8791,6 +13712,73 @@ components:
       - requestedAt
       - state
       - status
+    RegionForm:
+      type: object
+      properties:
+        country:
+          type: string
+        currency:
+          type: string
+        withdrawalDays:
+          type: integer
+          format: int32
+          maximum: 365
+          minimum: 1
+        zone:
+          type: string
+      required:
+      - country
+      - currency
+      - withdrawalDays
+      - zone
+    RemarkedRow:
+      type: object
+      properties:
+        remarks:
+          type: array
+          items:
+            $ref: "#/components/schemas/ImportRemark"
+        row:
+          type: integer
+          format: int32
+        wine:
+          type: string
+      required:
+      - remarks
+      - row
+      - wine
+    RemindedRelease:
+      type: object
+      properties:
+        eventId:
+          type: string
+          format: uuid
+      required:
+      - eventId
+    RepairRun:
+      type: object
+      properties:
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+        name:
+          type: string
+      required:
+      - at
+      - by
+      - name
+    RepairStep:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        text:
+          $ref: "#/components/schemas/LocalizedText"
+      required:
+      - text
     Replenishment:
       type: object
       properties:
@@ -8829,6 +13817,36 @@ components:
       - quantity
       - status
       - updatedAt
+    ReportCounts:
+      type: object
+      properties:
+        customers:
+          type: integer
+          format: int32
+        sales:
+          type: integer
+          format: int32
+        wines:
+          type: integer
+          format: int32
+      required:
+      - customers
+      - sales
+      - wines
+    ReportedSale:
+      type: object
+      properties:
+        allocation:
+          type: boolean
+        eventId:
+          type: string
+          format: uuid
+        name:
+          type: string
+      required:
+      - allocation
+      - eventId
+      - name
     RequestedLine:
       type: object
       properties:
@@ -8927,6 +13945,32 @@ components:
       - id
       - quantity
       - status
+    Rewind:
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        lostAfter:
+          type: string
+          format: date-time
+        noticedAt:
+          type: string
+          format: date-time
+      required:
+      - id
+      - lostAfter
+      - noticedAt
+    RewindResolution:
+      type: object
+      properties:
+        reason:
+          type: string
+          maxLength: 500
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - reason
     RoleChange:
       type: object
       properties:
@@ -8987,6 +14031,8 @@ components:
           type: integer
           format: int32
         name:
+          type: string
+        nameKo:
           type: string
         productId:
           type: string
@@ -9104,6 +14150,16 @@ components:
       - state
       - updatedAt
       - version
+    SaleEarnings:
+      type: object
+      properties:
+        figures:
+          $ref: "#/components/schemas/SalesFigures"
+        sale:
+          $ref: "#/components/schemas/ReportedSale"
+      required:
+      - figures
+      - sale
     Sales:
       type: object
       properties:
@@ -9120,6 +14176,112 @@ components:
       - orders
       - paid
       - returned
+    SalesFigures:
+      type: object
+      properties:
+        bottles:
+          type: integer
+          format: int64
+        discounts:
+          type: integer
+          format: int64
+        gross:
+          type: integer
+          format: int64
+        net:
+          type: integer
+          format: int64
+        orders:
+          type: integer
+          format: int64
+        paid:
+          type: integer
+          format: int64
+        returned:
+          type: integer
+          format: int64
+        units:
+          type: integer
+          format: int64
+        vat:
+          type: integer
+          format: int64
+      required:
+      - bottles
+      - discounts
+      - gross
+      - net
+      - orders
+      - paid
+      - returned
+      - units
+      - vat
+    SalesReport:
+      type: object
+      properties:
+        counts:
+          $ref: "#/components/schemas/ReportCounts"
+        customers:
+          type: array
+          items:
+            $ref: "#/components/schemas/CustomerSales"
+        days:
+          type: array
+          items:
+            $ref: "#/components/schemas/DaySales"
+        delivery:
+          $ref: "#/components/schemas/SalesFigures"
+        from:
+          type: string
+          format: date
+        other:
+          $ref: "#/components/schemas/SalesFigures"
+        outsideSales:
+          $ref: "#/components/schemas/SalesFigures"
+        sale:
+          $ref: "#/components/schemas/ReportedSale"
+        sales:
+          type: array
+          items:
+            $ref: "#/components/schemas/SaleEarnings"
+        total:
+          $ref: "#/components/schemas/SalesFigures"
+        until:
+          type: string
+          format: date
+        wines:
+          type: array
+          items:
+            $ref: "#/components/schemas/WineSales"
+      required:
+      - counts
+      - customers
+      - days
+      - delivery
+      - other
+      - outsideSales
+      - sales
+      - total
+      - wines
+    Score:
+      type: object
+      properties:
+        critic:
+          type: string
+          maxLength: 60
+          minLength: 1
+          pattern: "^(?:[^;]*)$"
+        outOf:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+        points:
+          type: number
+          minimum: 0
+      required:
+      - critic
+      - points
     Second:
       type: object
       additionalProperties:
@@ -9131,6 +14293,68 @@ components:
           format: date-time
       required:
       - at
+    SettingsChange:
+      type: object
+      properties:
+        after:
+          type: object
+          additionalProperties: {}
+        at:
+          type: string
+          format: date-time
+        before:
+          type: object
+          additionalProperties: {}
+        changedBy:
+          type: string
+          format: uuid
+        changedByName:
+          type: string
+        section:
+          type: string
+          enum:
+          - OPENING
+          - LOOK
+          - MERCHANT
+          - REGION
+          - TERMS
+          - PRIVACY
+          - DELIVERY
+          - PICKUP
+          - VAT
+          - TIMES_TO_PAY
+          - LIMITS
+          - AGE
+        version:
+          type: integer
+          format: int64
+      required:
+      - after
+      - at
+      - changedBy
+      - changedByName
+      - section
+      - version
+    SettingsView:
+      type: object
+      properties:
+        countries:
+          type: array
+          items:
+            type: string
+        lastChanges:
+          type: array
+          items:
+            $ref: "#/components/schemas/SettingsChange"
+        regionFixed:
+          type: boolean
+        settings:
+          $ref: "#/components/schemas/ShopSettings"
+      required:
+      - countries
+      - lastChanges
+      - regionFixed
+      - settings
     Settlement:
       type: object
       properties:
@@ -9171,13 +14395,77 @@ components:
       - carrier
       - parcels
       - trackingNumber
+    ShopRegion:
+      type: object
+      properties:
+        country:
+          type: string
+        currency:
+          type: string
+        withdrawalDays:
+          type: integer
+          format: int32
+        zone:
+          type: string
+      required:
+      - country
+      - currency
+      - withdrawalDays
+      - zone
+    ShopSettings:
+      type: object
+      properties:
+        age:
+          $ref: "#/components/schemas/AgeRule"
+        delivery:
+          $ref: "#/components/schemas/DeliveryOffer"
+        limits:
+          $ref: "#/components/schemas/CustomerLimits"
+        look:
+          $ref: "#/components/schemas/Look"
+        merchant:
+          $ref: "#/components/schemas/Merchant"
+        opening:
+          $ref: "#/components/schemas/Opening"
+        pickup:
+          $ref: "#/components/schemas/PickupOffer"
+        region:
+          $ref: "#/components/schemas/ShopRegion"
+        texts:
+          $ref: "#/components/schemas/LegalTexts"
+        timesToPay:
+          $ref: "#/components/schemas/TimesToPay"
+        vat:
+          $ref: "#/components/schemas/Vat"
+        version:
+          type: integer
+          format: int64
+      required:
+      - age
+      - delivery
+      - limits
+      - look
+      - merchant
+      - opening
+      - pickup
+      - region
+      - texts
+      - timesToPay
+      - vat
+      - version
     ShopView:
       type: object
       properties:
+        accent:
+          type: string
         address:
           type: string
         businessNumber:
           type: string
+        colours:
+          type: object
+          additionalProperties:
+            type: string
         country:
           type: string
         currency:
@@ -9187,15 +14475,25 @@ components:
           format: int32
         email:
           type: string
+        intro:
+          $ref: "#/components/schemas/Translations"
+        logo:
+          type: string
         mailOrderNumber:
           type: string
         name:
           type: string
+        open:
+          type: boolean
         phone:
+          type: string
+        picture:
           type: string
         privacy:
           type: string
         representative:
+          type: string
+        shopName:
           type: string
         terms:
           type: string
@@ -9204,6 +14502,24 @@ components:
         withdrawalDays:
           type: integer
           format: int32
+        zone:
+          type: string
+    ShortText:
+      type: object
+      properties:
+        en:
+          type: string
+          maxLength: 400
+          minLength: 1
+          pattern: ^\s*\S
+        ko:
+          type: string
+          maxLength: 400
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - en
+      - ko
     Shortage:
       type: object
       properties:
@@ -9211,6 +14527,8 @@ components:
           type: integer
           format: int32
         name:
+          type: string
+        nameKo:
           type: string
         productId:
           type: string
@@ -9257,6 +14575,8 @@ components:
     SignUp:
       type: object
       properties:
+        advertising:
+          type: boolean
         email:
           type: string
           format: email
@@ -9283,6 +14603,33 @@ components:
       - email
       - name
       - password
+    SkuLookup:
+      type: object
+      properties:
+        ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 1000
+          minItems: 0
+      required:
+      - ids
+    Spending:
+      type: object
+      properties:
+        lastOrderAt:
+          type: string
+          format: date-time
+        orders:
+          type: integer
+          format: int32
+        spent:
+          type: integer
+          format: int64
+      required:
+      - orders
+      - spent
     StaffMember:
       type: object
       properties:
@@ -9397,6 +14744,8 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/LocalizedText"
+        closed:
+          type: boolean
         hours:
           $ref: "#/components/schemas/LocalizedText"
         id:
@@ -9408,6 +14757,32 @@ components:
           $ref: "#/components/schemas/LocalizedText"
       required:
       - address
+      - closed
+      - hours
+      - id
+      - licence
+      - name
+    StoreForm:
+      type: object
+      properties:
+        address:
+          $ref: "#/components/schemas/ShortText"
+        closed:
+          type: boolean
+        hours:
+          $ref: "#/components/schemas/ShortText"
+        id:
+          type: string
+          format: uuid
+        licence:
+          type: string
+          maxLength: 60
+          minLength: 0
+        name:
+          $ref: "#/components/schemas/ShortText"
+      required:
+      - address
+      - closed
       - hours
       - id
       - licence
@@ -9515,6 +14890,14 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Term"
+        critics:
+          type: array
+          items:
+            $ref: "#/components/schemas/Term"
+        foods:
+          type: array
+          items:
+            $ref: "#/components/schemas/Term"
         grapes:
           type: array
           items:
@@ -9525,6 +14908,8 @@ components:
             $ref: "#/components/schemas/Term"
       required:
       - countries
+      - critics
+      - foods
       - grapes
       - regions
     Tier:
@@ -9535,6 +14920,9 @@ components:
           enum:
           - STANDARD
           - VIP
+        groupId:
+          type: string
+          format: uuid
         opensAt:
           type: string
           format: date-time
@@ -9591,6 +14979,30 @@ components:
       - detail
       - outcome
       - step
+    TimesToPay:
+      type: object
+      properties:
+        paymentWindow:
+          type: string
+          format: duration
+        reservationWindow:
+          type: string
+          format: duration
+      required:
+      - paymentWindow
+      - reservationWindow
+    TimesToPayForm:
+      type: object
+      properties:
+        paymentWindow:
+          type: string
+          format: duration
+        reservationWindow:
+          type: string
+          format: duration
+      required:
+      - paymentWindow
+      - reservationWindow
     Today:
       type: object
       properties:
@@ -9637,6 +15049,33 @@ components:
       required:
       - en
       - ko
+    TrialOrder:
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        paymentFailed:
+          type: boolean
+        status:
+          type: string
+          enum:
+          - PENDING
+          - RESERVED
+          - NOTPAYED
+          - PAYING
+          - PREPARING
+          - SHIPPING
+          - DELIVERED
+          - READY
+          - COLLECTED
+          - STOCK_OUT
+          - TIMEOUT
+          - CANCELLED
+      required:
+      - id
+      - paymentFailed
+      - status
     Unlink:
       type: object
       properties:
@@ -9647,6 +15086,16 @@ components:
           minLength: 1
       required:
       - password
+    UnpaidLimit:
+      type: object
+      properties:
+        raised:
+          $ref: "#/components/schemas/RaisedLimit"
+        shopBottlesMax:
+          type: integer
+          format: int32
+      required:
+      - shopBottlesMax
     UpdateProfile:
       type: object
       properties:
@@ -9669,6 +15118,69 @@ components:
           format: password
           maxLength: 128
           minLength: 10
+    UploadedPicture:
+      type: object
+      properties:
+        name:
+          type: string
+      required:
+      - name
+    Vat:
+      type: object
+      properties:
+        percent:
+          type: number
+    VatForm:
+      type: object
+      properties:
+        percent:
+          type: number
+          maximum: 100
+          minimum: 0
+      required:
+      - percent
+    WantedEntries:
+      type: object
+      properties:
+        ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 100
+          minItems: 0
+      required:
+      - ids
+    WineSales:
+      type: object
+      properties:
+        figures:
+          $ref: "#/components/schemas/SalesFigures"
+        name:
+          type: string
+        nameKo:
+          type: string
+        productId:
+          type: string
+          format: uuid
+        sku:
+          type: string
+      required:
+      - figures
+      - name
+      - nameKo
+      - productId
+    WineSku:
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        sku:
+          type: string
+      required:
+      - id
+      - sku
     Wish:
       type: object
       properties:
@@ -9702,6 +15214,9 @@ components:
     Withdrawal:
       type: object
       properties:
+        deduction:
+          type: integer
+          format: int64
         id:
           type: string
           format: uuid
@@ -9716,6 +15231,8 @@ components:
         quantity:
           type: integer
           format: int32
+        refundedInAdvance:
+          type: boolean
         requestedAt:
           type: string
           format: date-time
@@ -9729,20 +15246,45 @@ components:
           - REFUNDED
           - ENDED
       required:
+      - deduction
       - id
       - name
       - orderId
       - productId
       - quantity
+      - refundedInAdvance
       - requestedAt
       - status
     WithdrawalReceipt:
       type: object
       properties:
+        deduction:
+          type: integer
+          format: int64
+          minimum: 0
+        message:
+          type: string
+          maxLength: 500
+          minLength: 0
+        quantity:
+          type: integer
+          format: int32
+          maximum: 999
+          minimum: 1
         restock:
           type: boolean
       required:
       - restock
+    WithdrawalRefusal:
+      type: object
+      properties:
+        message:
+          type: string
+          maxLength: 500
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - message
     Withdrawals:
       type: object
       properties:

@@ -9,7 +9,7 @@
 
   <artifactId>notification-service</artifactId>
   <name>notification-service</name>
-  <description>E-mail through Amazon SES</description>
+  <description>E-mail through Amazon SES or an SMTP server</description>
 
   <dependencies>
     <dependency>
@@ -19,6 +19,15 @@
     <dependency>
       <groupId>com.winemall</groupId>
       <artifactId>service-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.angus</groupId>
+      <artifactId>angus-mail</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Has Spring's mail sender. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context-support</artifactId>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
@@ -71,6 +80,12 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.davidmoten</groupId>
+      <artifactId>subethasmtp</artifactId>
+      <version>${subethasmtp.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>

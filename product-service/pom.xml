@@ -17,6 +17,10 @@
       <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.winemall</groupId>
+      <artifactId>spreadsheets</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>
     </dependency>
@@ -28,10 +32,6 @@
     <dependency>
       <groupId>io.github.resilience4j</groupId>
       <artifactId>resilience4j-spring-boot4</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-csv</artifactId>
     </dependency>
   </dependencies>
 

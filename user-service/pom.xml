@@ -17,6 +17,10 @@
       <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.winemall</groupId>
+      <artifactId>spreadsheets</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>
     </dependency>

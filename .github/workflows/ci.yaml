@@ -67,9 +67,9 @@ jobs:
       # Without a Docker engine the tests would be skipped, and the job would pass without having tested anything.
       - run: docker info
       - run: >-
-          mvn --batch-mode --no-transfer-progress --fail-at-end -T 1 -Pcontainers
+          mvn --batch-mode --no-transfer-progress --fail-at-end -T 1 -Pcontainers,slow
           -Dwinemall.test.image.apache.kafka=${{ matrix.kafka }}
-          -Dgroups='!nightly & !timing' -Dfailsafe.rerunFailingTestsCount=1
+          -Dfailsafe.rerunFailingTestsCount=1
           -pl user-service,product-service,order-service,coupon-service,order-orchestrator,notification-service,gateway
           -am verify
       - if: failure()

@@ -47,6 +47,12 @@ jobs:
       - run: >-
           mvn --batch-mode --no-transfer-progress -pl simulation -am test
           -Dtest=PlaceOrderSimulation -Dwinemall.simulation.seeds=200000
+      - run: >-
+          mvn --batch-mode --no-transfer-progress -pl simulation -am test
+          -Dtest=HistorySimulation -Dwinemall.simulation.seeds=20000
+      - run: >-
+          mvn --batch-mode --no-transfer-progress -pl product-service -am test
+          -Dtest='*Simulation' -Dwinemall.simulation.seeds=20000
       - run: mvn --batch-mode --no-transfer-progress -pl simulation -am test-compile -Pmutations
 
   # All tests tagged "nightly" or "timing", some with programs that a merchant brings.
@@ -62,9 +68,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - name: Install the proxies, and PostgreSQL's programs in the server's version
+      - name: Install the proxies, PgBouncer, and PostgreSQL's programs in the server's version
         run: |
           sudo /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
-          sudo apt-get install -y nginx caddy haproxy postgresql-client-18
+          sudo apt-get install -y nginx caddy haproxy pgbouncer postgresql-client-18
           echo /usr/lib/postgresql/18/bin >>"$GITHUB_PATH"
       - run: mvn --batch-mode --no-transfer-progress --fail-at-end -T 1 -Pnightly verify

@@ -54,7 +54,7 @@ jobs:
           base=eclipse-temurin:25-jre
           docker pull --quiet "$base"
           WINEMALL_BASE_IMAGE=$base@$(digest "$base")
-          WINEMALL_REPOSITORY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
+          WINEMALL_REPOSITORY=$(deploy/images/repository)
           WINEMALL_SOURCE=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
           WINEMALL_TAG=${GITHUB_REF_NAME#v}
           export WINEMALL_BASE_IMAGE WINEMALL_REPOSITORY WINEMALL_SOURCE WINEMALL_TAG

@@ -1,7 +1,13 @@
 # The whole mall on one Docker engine: docker compose up --wait. See README.md.
 name: winemall
 
-x-service: &service
+# Without a limit, Docker keeps a container's log until the disk is full.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 10m, max-file: "5"}
+
+x-container: &container
+  logging: *logging
   restart: unless-stopped
   read_only: true
   # Netty extracts its native library there and loads it.
@@ -13,37 +19,64 @@ x-service: &service
   mem_limit: ${WINEMALL_SERVICE_MEMORY:-512m}
   networks: [mall]
 
-x-settings: &settings
-  SPRING_PROFILES_ACTIVE: ${WINEMALL_PROFILES-}
-  WINEMALL_POSTGRES_ADDRESS: postgres:5432
-  WINEMALL_KAFKA_SERVERS: kafka:9092
+# Every service gets all of .env, so each setting has the one name that docs/settings.md gives.
+x-service: &service
+  <<: *container
+  env_file: ${WINEMALL_ENV_FILE:-.env}
+
+# What applies unless .env says otherwise.
+x-defaults: &defaults
+  WINEMALL_POSTGRES_ADDRESS: ${WINEMALL_POSTGRES_ADDRESS:-postgres:5432}
+  WINEMALL_KAFKA_SERVERS: ${WINEMALL_KAFKA_SERVERS:-kafka:9092}
+  WINEMALL_SERVICES_USERSERVICE_ADDRESS: ${WINEMALL_SERVICES_USERSERVICE_ADDRESS:-http://user-service:8081}
+  WINEMALL_SERVICES_PRODUCTSERVICE_ADDRESS: ${WINEMALL_SERVICES_PRODUCTSERVICE_ADDRESS:-http://product-service:8082}
+  WINEMALL_SERVICES_ORDERSERVICE_ADDRESS: ${WINEMALL_SERVICES_ORDERSERVICE_ADDRESS:-http://order-service:8083}
+  WINEMALL_SERVICES_COUPONSERVICE_ADDRESS: ${WINEMALL_SERVICES_COUPONSERVICE_ADDRESS:-http://coupon-service:8084}
+  WINEMALL_SERVICES_ORDERORCHESTRATOR_ADDRESS: ${WINEMALL_SERVICES_ORDERORCHESTRATOR_ADDRESS:-http://order-orchestrator:8085}
+  WINEMALL_SERVICES_NOTIFICATIONSERVICE_ADDRESS: ${WINEMALL_SERVICES_NOTIFICATIONSERVICE_ADDRESS:-http://notification-service:8086}
+  WINEMALL_AUDIT_SCHEDULE_INTERVAL: ${WINEMALL_AUDIT_SCHEDULE_INTERVAL:-15m}
+  # Docker's networks: X-Forwarded-For of the container https is trusted.
+  WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_LIMITS_TRUSTEDPROXIES:-172.16.0.0/12,192.168.0.0/16}
   # A container keeps its name when it is started again, and Kafka gives it its partitions back at once.
   WINEMALL_MESSAGING_INSTANCEID: $${HOSTNAME}
-  WINEMALL_SERVICES_USERSERVICE_ADDRESS: http://user-service:8081
-  WINEMALL_SERVICES_PRODUCTSERVICE_ADDRESS: http://product-service:8082
-  WINEMALL_SERVICES_ORDERSERVICE_ADDRESS: http://order-service:8083
-  WINEMALL_SERVICES_COUPONSERVICE_ADDRESS: http://coupon-service:8084
-  WINEMALL_SERVICES_ORDERORCHESTRATOR_ADDRESS: http://order-orchestrator:8085
-  WINEMALL_SERVICES_NOTIFICATIONSERVICE_ADDRESS: http://notification-service:8086
-  WINEMALL_SHOP_URL: ${WINEMALL_SHOP-}
-  WINEMALL_SHOP_COUNTRY: ${WINEMALL_COUNTRY:-KR}
-  WINEMALL_MERCHANT_NAME: ${WINEMALL_MERCHANT_NAME:-WineMall}
-  WINEMALL_MERCHANT_REPRESENTATIVE: ${WINEMALL_MERCHANT_REPRESENTATIVE:-Jane Roe}
-  WINEMALL_MERCHANT_ADDRESS: ${WINEMALL_MERCHANT_ADDRESS:-1 Sejong-daero, Jung-gu, Seoul}
-  WINEMALL_MERCHANT_PHONE: ${WINEMALL_MERCHANT_PHONE:-02-0000-0000}
-  WINEMALL_MERCHANT_EMAIL: ${WINEMALL_MERCHANT_EMAIL:-shop@winemall.example}
-  WINEMALL_MERCHANT_BUSINESSNUMBER: ${WINEMALL_MERCHANT_BUSINESS_NUMBER:-000-00-00000}
-  WINEMALL_MERCHANT_MAILORDERNUMBER: ${WINEMALL_MERCHANT_MAIL_ORDER_NUMBER:-2026-Seoul-0000}
-  WINEMALL_TRACING_SAMPLED: ${WINEMALL_TRACING_SAMPLED:-0.0}
-  # Without a value: taken from the environment, if set.
-  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:
-  LOGGING_STRUCTURED_FORMAT_CONSOLE:
+
+# Hides the secrets of .env. Each service then names those that it needs; a name without a value passes it on.
+x-no-secrets: &no-secrets
+  SPRING_DATA_REDIS_PASSWORD: ""
+  WINEMALL_ADDRESSSEARCH_JUSOKEY: ""
+  WINEMALL_ADMIN_PASSWORD: ""
+  WINEMALL_AUDITOR_SECRET: ""
+  WINEMALL_COUPONS_DATABASE_PASSWORD: ""
+  WINEMALL_FIRSTCOME_RECEIPTKEY: ""
+  WINEMALL_IDENTIFICATION_PORTONE_APISECRET: ""
+  WINEMALL_KEYS_ENCRYPTIONSECRET: ""
+  WINEMALL_LIMITS_REDIS: ""
+  WINEMALL_LOGIN_PROVIDERS_KAKAO_ADMINKEY: ""
+  WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENTSECRET: ""
+  WINEMALL_LOGIN_PROVIDERS_NAVER_CLIENTSECRET: ""
+  WINEMALL_MAIL_SES_ACCESSKEY: ""
+  WINEMALL_MAIL_SES_SECRETKEY: ""
+  WINEMALL_MAIL_SMTP_PASSWORD: ""
+  WINEMALL_MAIL_UNSUBSCRIBE_SECRET: ""
+  WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD: ""
+  WINEMALL_ORCHESTRATOR_DATABASE_PASSWORD: ""
+  WINEMALL_ORDERS_DATABASE_PASSWORD: ""
+  WINEMALL_PAYMENTS_PORTONE_APISECRET: ""
+  WINEMALL_PAYMENTS_PORTONE_WEBHOOKSECRET: ""
+  WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET: ""
+  WINEMALL_PAYMENTS_STRIPE_SECRETKEY: ""
+  WINEMALL_PAYMENTS_STRIPE_WEBHOOKSECRET: ""
+  WINEMALL_POSTGRES_PASSWORD: ""
+  WINEMALL_PRODUCTS_DATABASE_PASSWORD: ""
+  WINEMALL_REDIS_PASSWORD: ""
+  WINEMALL_REPLENISHMENT_DELIVERIES_SECRET: ""
+  WINEMALL_SUPERUSER_DATABASE_PASSWORD: ""
+  WINEMALL_USERS_DATABASE_PASSWORD: ""
 
 x-redis: &redis
-  SPRING_DATA_REDIS_HOST: redis
-  SPRING_DATA_REDIS_PORT: 6379
-  SPRING_DATA_REDIS_PASSWORD: ${WINEMALL_REDIS_PASSWORD:?see README.md}
-  WINEMALL_FIRSTCOME_RECEIPTKEY: ${WINEMALL_RECEIPT_KEY:?see README.md}
+  SPRING_DATA_REDIS_HOST: ${SPRING_DATA_REDIS_HOST:-redis}
+  SPRING_DATA_REDIS_PORT: ${SPRING_DATA_REDIS_PORT:-6379}
+  SPRING_DATA_REDIS_PASSWORD: ${SPRING_DATA_REDIS_PASSWORD:-${WINEMALL_REDIS_PASSWORD:?see README.md}}
 
 x-needs: &needs
   postgres: {condition: service_healthy}
@@ -53,9 +86,10 @@ services:
   postgres:
     image: ${WINEMALL_POSTGRES_IMAGE:-postgres:18}
     restart: unless-stopped
+    logging: *logging
     command: [postgres, -c, max_connections=200]
     environment:
-      POSTGRES_PASSWORD: ${WINEMALL_POSTGRES_PASSWORD:?see README.md}
+      POSTGRES_PASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env, or ./upgrade-env if .env is from an earlier version}
       USERS_PASSWORD: ${WINEMALL_USERS_DATABASE_PASSWORD:?see README.md}
       PRODUCTS_PASSWORD: ${WINEMALL_PRODUCTS_DATABASE_PASSWORD:?see README.md}
       ORDERS_PASSWORD: ${WINEMALL_ORDERS_DATABASE_PASSWORD:?see README.md}
@@ -79,6 +113,7 @@ services:
   kafka:
     image: ${WINEMALL_KAFKA_IMAGE:-apache/kafka:4.2.1}
     restart: unless-stopped
+    logging: *logging
     environment:
       CLUSTER_ID: ${WINEMALL_KAFKA_CLUSTER_ID:-d2luZW1hbGwtY29tcG9zZQ}
       KAFKA_NODE_ID: 1
@@ -113,6 +148,7 @@ services:
   redis:
     image: ${WINEMALL_REDIS_IMAGE:-valkey/valkey:9}
     restart: unless-stopped
+    logging: *logging
     command: [valkey-server, /etc/winemall/valkey.conf]
     configs:
       - source: valkey
@@ -127,10 +163,12 @@ services:
       start_interval: 1s
     networks: [mall]
 
-  # Simulates Amazon SES (and shows the mails), the factory and the payment provider.
+  # Simulates Amazon SES (and shows the mails), the factory and the payment provider. It runs only if .env has the lines
+  # of simulators.env.
   simulators:
-    <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/simulators:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    <<: *container
+    profiles: [simulators]
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/simulators:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     mem_limit: ${WINEMALL_SIMULATORS_MEMORY:-288m}
     command:
       - --data=/data
@@ -145,99 +183,98 @@ services:
       - ${WINEMALL_FACTORY_AT:-127.0.0.1:8090}:8090
       - ${WINEMALL_PAYMENTS_AT:-127.0.0.1:8091}:8091
     environment:
-      WINEMALL_REPLENISHMENT_DELIVERIES_SECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
-      WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
+      WINEMALL_REPLENISHMENT_DELIVERIES_SECRET:
+      WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET:
     volumes: [simulators:/data]
 
   user-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/user-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/user-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
-      <<: *settings
+      <<: [*defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_USERS_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_KEYS_ENCRYPTIONSECRET: ${WINEMALL_KEYS_ENCRYPTION_SECRET:?see README.md}
-      WINEMALL_AUDITOR_SECRET: ${WINEMALL_AUDITOR_SECRET:?see README.md}
-      WINEMALL_ADMIN_EMAIL: ${WINEMALL_ADMIN_EMAIL:?see README.md}
-      WINEMALL_ADMIN_PASSWORD: ${WINEMALL_ADMIN_PASSWORD:?see README.md}
-      WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENTID:
+      WINEMALL_ADMIN_PASSWORD:
+      WINEMALL_AUDITOR_SECRET:
+      WINEMALL_IDENTIFICATION_PORTONE_APISECRET:
+      WINEMALL_KEYS_ENCRYPTIONSECRET:
+      WINEMALL_LOGIN_PROVIDERS_KAKAO_ADMINKEY:
       WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENTSECRET:
-      WINEMALL_LOGIN_PROVIDERS_NAVER_CLIENTID:
       WINEMALL_LOGIN_PROVIDERS_NAVER_CLIENTSECRET:
+      WINEMALL_PAYMENTS_PORTONE_APISECRET:
 
   product-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/product-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/product-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
-      <<: *settings
+      <<: [*defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_PRODUCTS_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_REPLENISHMENT_FACTORY_URL: ${WINEMALL_FACTORY_URL:-http://simulators:8090}
-      WINEMALL_REPLENISHMENT_DELIVERIES_SECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
+      WINEMALL_REPLENISHMENT_DELIVERIES_SECRET:
 
   order-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/order-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
-      <<: [*settings, *redis]
+      <<: [*redis, *defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_ORDERS_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_PAYMENTS_PROVIDER_URL: ${WINEMALL_PAYMENTS_URL:-http://simulators:8091}
-      WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
-      WINEMALL_ORDERS_PAYMENTWINDOW: ${WINEMALL_PAYMENT_WINDOW:-5m}
-      WINEMALL_ORDERS_RESERVATIONWINDOW: ${WINEMALL_RESERVATION_WINDOW:-24h}
+      WINEMALL_ADDRESSSEARCH_JUSOKEY:
+      WINEMALL_FIRSTCOME_RECEIPTKEY:
+      WINEMALL_PAYMENTS_PORTONE_APISECRET:
+      WINEMALL_PAYMENTS_PORTONE_WEBHOOKSECRET:
+      WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET:
+      WINEMALL_PAYMENTS_STRIPE_SECRETKEY:
+      WINEMALL_PAYMENTS_STRIPE_WEBHOOKSECRET:
 
   coupon-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/coupon-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/coupon-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
-      <<: [*settings, *redis]
+      <<: [*redis, *defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_COUPONS_DATABASE_PASSWORD:?see README.md}
+      WINEMALL_FIRSTCOME_RECEIPTKEY:
 
   order-orchestrator:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/order-orchestrator:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-orchestrator:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
-      <<: *settings
+      <<: [*defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_ORCHESTRATOR_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_AUDITOR_SECRET: ${WINEMALL_AUDITOR_SECRET:?see README.md}
-      WINEMALL_AUDIT_SCHEDULE_INTERVAL: ${WINEMALL_AUDIT_INTERVAL:-15m}
+      WINEMALL_AUDITOR_SECRET:
 
   notification-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/notification-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/notification-service:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
-      <<: *settings
+      <<: [*defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_MAIL_UNSUBSCRIBE_SECRET: ${WINEMALL_UNSUBSCRIBE_SECRET:?see README.md}
-      WINEMALL_MAIL_FROM: ${WINEMALL_MAIL_FROM:-WineMall <no-reply@winemall.example>}
-      WINEMALL_RESTOCK_SUBSCRIBEOUTOFSTOCK: ${WINEMALL_RESTOCK_NOTICES:-false}
-      WINEMALL_MAIL_PERSECOND: ${WINEMALL_MAILS_PER_SECOND:-200}
-      WINEMALL_MAIL_SES_ENDPOINT: ${WINEMALL_SES_ENDPOINT-http://simulators:8025}
-      WINEMALL_MAIL_SES_ACCESSKEY: ${WINEMALL_SES_ACCESS_KEY-mailbox}
-      WINEMALL_MAIL_SES_SECRETKEY: ${WINEMALL_SES_SECRET_KEY-mailbox}
-      WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS: ${WINEMALL_OPERATIONS_ADDRESS:-operations@winemall.example}
+      WINEMALL_MAIL_SES_ACCESSKEY:
+      WINEMALL_MAIL_SES_SECRETKEY:
+      WINEMALL_MAIL_SMTP_PASSWORD:
+      WINEMALL_MAIL_UNSUBSCRIBE_SECRET:
 
   gateway:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-winemall}/gateway:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/gateway:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     ports: ["${WINEMALL_GATEWAY_AT:-127.0.0.1:8080}:8080"]
     # Enough for the 15,000 open pages that it accepts (docs/operations.md).
     mem_limit: ${WINEMALL_GATEWAY_MEMORY:-1g}
+    # For WINEMALL_SHOP_TEXTS=/texts.
+    volumes: [./texts:/texts:ro]
     environment:
-      <<: *settings
-      WINEMALL_LIMITS_REDIS: redis://:${WINEMALL_REDIS_PASSWORD:?see README.md}@redis:6379
-      # Docker's networks: X-Forwarded-For of the container https is trusted.
-      WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_TRUSTED_PROXIES:-172.16.0.0/12,192.168.0.0/16}
+      <<: [*defaults, *no-secrets]
+      WINEMALL_LIMITS_REDIS: ${WINEMALL_LIMITS_REDIS:-redis://:${WINEMALL_REDIS_PASSWORD:?see README.md}@redis:6379}
 
   # With COMPOSE_PROFILES=https: the gateway at https://$WINEMALL_HOST, with an automatically renewed certificate.
   https:
     image: ${WINEMALL_CADDY_IMAGE:-caddy:2}
     profiles: [https]
     restart: unless-stopped
+    logging: *logging
     command: [caddy, reverse-proxy, --from, "${WINEMALL_HOST:-localhost}", --to, "gateway:8080"]
     ports:
       - ${WINEMALL_HTTP_AT:-80}:80

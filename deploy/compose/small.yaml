@@ -4,6 +4,10 @@
 # The network, the volumes and their names are those of compose.yaml, so that either can follow the other.
 name: winemall
 
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 10m, max-file: "5"}
+
 services:
   postgres:
     extends: {file: compose.yaml, service: postgres}
@@ -28,8 +32,9 @@ services:
     extends: {file: compose.yaml, service: https}
 
   shop:
-    image: ${WINEMALL_REPOSITORY:-winemall}/all-in-one:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/all-in-one:${WINEMALL_TAG:-1.0.0-SNAPSHOT}
     restart: unless-stopped
+    logging: *logging
     read_only: true
     tmpfs: /tmp:exec,size=64m
     cap_drop: [ALL]
@@ -46,10 +51,13 @@ services:
     networks:
       mall:
         aliases: [gateway]
+    # For WINEMALL_SHOP_TEXTS=/texts.
+    volumes: [./texts:/texts:ro]
+    # The shop gets all of .env, so each setting has the one name that docs/settings.md gives.
+    env_file: ${WINEMALL_ENV_FILE:-.env}
     environment:
       SERVER_ADDRESS: 127.0.0.1
-      SPRING_PROFILES_ACTIVE: ${WINEMALL_PROFILES-}
-      WINEMALL_POSTGRES_ADDRESS: postgres:5432
+      WINEMALL_POSTGRES_ADDRESS: ${WINEMALL_POSTGRES_ADDRESS:-postgres:5432}
       # The variable that is named after the service's database.
       WINEMALL_POSTGRES_PASSWORD: $${$${winemall.database}_password}
       USERS_PASSWORD: ${WINEMALL_USERS_DATABASE_PASSWORD:?see README.md}
@@ -58,63 +66,33 @@ services:
       COUPONS_PASSWORD: ${WINEMALL_COUPONS_DATABASE_PASSWORD:?see README.md}
       ORCHESTRATOR_PASSWORD: ${WINEMALL_ORCHESTRATOR_DATABASE_PASSWORD:?see README.md}
       NOTIFICATIONS_PASSWORD: ${WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD:?see README.md}
-      WINEMALL_KAFKA_SERVERS: kafka:9092
+      # No service needs this secret of .env.
+      WINEMALL_SUPERUSER_DATABASE_PASSWORD: ""
+      WINEMALL_KAFKA_SERVERS: ${WINEMALL_KAFKA_SERVERS:-kafka:9092}
       # The first start creates all topics, which takes a slow server longer than the default.
-      SPRING_KAFKA_ADMIN_OPERATIONTIMEOUT: 60s
+      SPRING_KAFKA_ADMIN_OPERATIONTIMEOUT: ${SPRING_KAFKA_ADMIN_OPERATIONTIMEOUT:-60s}
       WINEMALL_MESSAGING_INSTANCEID: $${spring.application.name}
-      SPRING_DATA_REDIS_HOST: redis
-      SPRING_DATA_REDIS_PORT: 6379
-      SPRING_DATA_REDIS_PASSWORD: ${WINEMALL_REDIS_PASSWORD:?see README.md}
-      WINEMALL_LIMITS_REDIS: redis://:${WINEMALL_REDIS_PASSWORD:?see README.md}@redis:6379
+      SPRING_DATA_REDIS_HOST: ${SPRING_DATA_REDIS_HOST:-redis}
+      SPRING_DATA_REDIS_PORT: ${SPRING_DATA_REDIS_PORT:-6379}
+      SPRING_DATA_REDIS_PASSWORD: ${SPRING_DATA_REDIS_PASSWORD:-${WINEMALL_REDIS_PASSWORD:?see README.md}}
+      WINEMALL_LIMITS_REDIS: ${WINEMALL_LIMITS_REDIS:-redis://:${WINEMALL_REDIS_PASSWORD:?see README.md}@redis:6379}
       # Docker's networks: X-Forwarded-For of the container https is trusted.
-      WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_TRUSTED_PROXIES:-172.16.0.0/12,192.168.0.0/16}
-      WINEMALL_FIRSTCOME_RECEIPTKEY: ${WINEMALL_RECEIPT_KEY:?see README.md}
-      WINEMALL_KEYS_ENCRYPTIONSECRET: ${WINEMALL_KEYS_ENCRYPTION_SECRET:?see README.md}
-      WINEMALL_AUDITOR_SECRET: ${WINEMALL_AUDITOR_SECRET:?see README.md}
-      WINEMALL_ADMIN_EMAIL: ${WINEMALL_ADMIN_EMAIL:?see README.md}
-      WINEMALL_ADMIN_PASSWORD: ${WINEMALL_ADMIN_PASSWORD:?see README.md}
-      WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENTID:
-      WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENTSECRET:
-      WINEMALL_LOGIN_PROVIDERS_NAVER_CLIENTID:
-      WINEMALL_LOGIN_PROVIDERS_NAVER_CLIENTSECRET:
-      WINEMALL_REPLENISHMENT_FACTORY_URL: ${WINEMALL_FACTORY_URL:-http://simulators:8090}
-      WINEMALL_REPLENISHMENT_DELIVERIES_SECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
-      WINEMALL_PAYMENTS_PROVIDER_URL: ${WINEMALL_PAYMENTS_URL:-http://simulators:8091}
-      WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET: ${WINEMALL_DELIVERIES_SECRET:?see README.md}
-      WINEMALL_ORDERS_PAYMENTWINDOW: ${WINEMALL_PAYMENT_WINDOW:-5m}
-      WINEMALL_ORDERS_RESERVATIONWINDOW: ${WINEMALL_RESERVATION_WINDOW:-24h}
-      WINEMALL_AUDIT_SCHEDULE_INTERVAL: ${WINEMALL_AUDIT_INTERVAL:-15m}
-      WINEMALL_MAIL_UNSUBSCRIBE_SECRET: ${WINEMALL_UNSUBSCRIBE_SECRET:?see README.md}
-      WINEMALL_SHOP_URL: ${WINEMALL_SHOP-}
-      WINEMALL_MAIL_FROM: ${WINEMALL_MAIL_FROM:-WineMall <no-reply@winemall.example>}
-      WINEMALL_SHOP_COUNTRY: ${WINEMALL_COUNTRY:-KR}
-      WINEMALL_MERCHANT_NAME: ${WINEMALL_MERCHANT_NAME:-WineMall}
-      WINEMALL_MERCHANT_REPRESENTATIVE: ${WINEMALL_MERCHANT_REPRESENTATIVE:-Jane Roe}
-      WINEMALL_MERCHANT_ADDRESS: ${WINEMALL_MERCHANT_ADDRESS:-1 Sejong-daero, Jung-gu, Seoul}
-      WINEMALL_MERCHANT_PHONE: ${WINEMALL_MERCHANT_PHONE:-02-0000-0000}
-      WINEMALL_MERCHANT_EMAIL: ${WINEMALL_MERCHANT_EMAIL:-shop@winemall.example}
-      WINEMALL_MERCHANT_BUSINESSNUMBER: ${WINEMALL_MERCHANT_BUSINESS_NUMBER:-000-00-00000}
-      WINEMALL_MERCHANT_MAILORDERNUMBER: ${WINEMALL_MERCHANT_MAIL_ORDER_NUMBER:-2026-Seoul-0000}
-      WINEMALL_RESTOCK_SUBSCRIBEOUTOFSTOCK: ${WINEMALL_RESTOCK_NOTICES:-false}
-      WINEMALL_MAIL_PERSECOND: ${WINEMALL_MAILS_PER_SECOND:-200}
-      WINEMALL_MAIL_SES_ENDPOINT: ${WINEMALL_SES_ENDPOINT-http://simulators:8025}
-      WINEMALL_MAIL_SES_ACCESSKEY: ${WINEMALL_SES_ACCESS_KEY-mailbox}
-      WINEMALL_MAIL_SES_SECRETKEY: ${WINEMALL_SES_SECRET_KEY-mailbox}
-      WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS: ${WINEMALL_OPERATIONS_ADDRESS:-operations@winemall.example}
-      WINEMALL_TRACING_SAMPLED: ${WINEMALL_TRACING_SAMPLED:-0.0}
-      OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:
+      WINEMALL_LIMITS_TRUSTEDPROXIES: ${WINEMALL_LIMITS_TRUSTEDPROXIES:-172.16.0.0/12,192.168.0.0/16}
+      WINEMALL_AUDIT_SCHEDULE_INTERVAL: ${WINEMALL_AUDIT_SCHEDULE_INTERVAL:-15m}
 
-  # Copies all databases into the directory backups each day.
+  # Copies all databases into the directory backups at four each morning, in the shop's time zone.
   backup:
     image: ${WINEMALL_POSTGRES_IMAGE:-postgres:18}
     restart: unless-stopped
+    logging: *logging
     # PostgreSQL allows replication connections from localhost only.
     network_mode: service:postgres
     depends_on:
       postgres: {condition: service_healthy}
     entrypoint: [backup, daily]
     environment:
-      PGPASSWORD: ${WINEMALL_POSTGRES_PASSWORD:?see README.md}
+      PGPASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env, or ./upgrade-env if .env is from an earlier version}
+      TZ: ${WINEMALL_SHOP_ZONE:-Asia/Seoul}
     volumes:
       - ./backup:/usr/local/bin/backup:ro
       - ${WINEMALL_BACKUPS:-./backups}:/backups

@@ -42,6 +42,18 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <!-- For the list of all settings, which needs no Spring. -->
+      <groupId>com.winemall</groupId>
+      <artifactId>settings</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
       <scope>test</scope>

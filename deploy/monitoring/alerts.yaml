@@ -9,7 +9,7 @@ groups:
   - name: dead-letters
     rules:
       - alert: DeadLettersWaiting
-        expr: sum by (service, topic, consumer) (winemall_dead_letters) > 0
+        expr: max by (service, topic, consumer) (winemall_dead_letters) > 0
         for: 1m
         labels:
           severity: warning
@@ -73,6 +73,25 @@ groups:
         annotations:
           summary: "Redis and PostgreSQL differ by {{ $value }} units in a pool of {{ $labels.service }}; the pool is paused"
           runbook_url: docs/runbook.md#a-sale-event-is-not-open
+  - name: servers
+    rules:
+      - alert: DatabaseRewound
+        # It stays until an operator resolves the rewind.
+        expr: max by (service) (winemall_database_rewound) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: "The database of {{ $labels.service }} has lost transactions that it had confirmed"
+          runbook_url: docs/runbook.md#a-database-went-back-in-time
+      - alert: ClocksDiffer
+        # Each instance has a clock of its own. A stock hold outlasts its payment deadline by only 15 s.
+        expr: abs(winemall_clock_offset_seconds) > 2
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: "The clocks of {{ $labels.server }} and {{ $labels.service }} {{ $labels.instance }} differ by {{ $value | humanizeDuration }}"
+          runbook_url: docs/runbook.md#clocks-differ
   - name: processes
     rules:
       - alert: ServiceDown
@@ -288,6 +307,14 @@ groups:
         annotations:
           summary: "{{ $value }} refunds have failed, and wait for staff"
           runbook_url: docs/runbook.md#a-refund-hangs-or-has-failed
+      - alert: PaymentsDiffer
+        expr: max(winemall_payment_differences) > 0
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: "{{ $value }} payments differ from the provider's ledger"
+          runbook_url: docs/runbook.md#a-payment-differs-from-the-ledger
       - alert: PaymentDisputed
         expr: max(winemall_payment_disputes) > 0
         labels:
@@ -319,7 +346,8 @@ groups:
     rules:
       - alert: MailsOld
         # Mails are sent within seconds, but 10,000 at once take twelve minutes at SES's 14 a second.
-        expr: max by (kind) (winemall_mail_oldest_age_seconds) > 600
+        # Announcements and reminders of releases may be many more, and wait for all other mails.
+        expr: max by (kind) (winemall_mail_oldest_age_seconds{kind!~"ANNOUNCEMENT|RELEASE_REMINDER"}) > 600
         for: 5m
         labels:
           severity: warning

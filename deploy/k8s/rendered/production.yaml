@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 6ecee0ea74e801e47f2bf7602a721b70daa6f608b72e52686bb98cea0cc88057
+# Rendered by ../render from sources 003ae2ac19f75afea39385403de1d87657ae4c0e10ef9ddff7d65a51407f1f21
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -364,7 +364,7 @@ data:
             "h": 8
           },
           "type": "timeseries",
-          "title": "Duration of calls to SES",
+          "title": "Duration of calls to the mail provider",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -1205,6 +1205,90 @@ data:
               "refId": "A",
               "expr": "sum(rate(winemall_limits_local_total[$__rate_interval]))",
               "legendFormat": "Redis did not respond",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              }
+            }
+          ],
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          }
+        },
+        {
+          "id": 10,
+          "gridPos": {
+            "x": 0,
+            "y": 24,
+            "w": 8,
+            "h": 8
+          },
+          "type": "timeseries",
+          "title": "Databases that went back in time",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "none",
+              "min": 0
+            },
+            "overrides": []
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "expr": "max by (service) (winemall_database_rewound)",
+              "legendFormat": "{{service}}",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              }
+            }
+          ],
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi"
+            }
+          }
+        },
+        {
+          "id": 11,
+          "gridPos": {
+            "x": 8,
+            "y": 24,
+            "w": 8,
+            "h": 8
+          },
+          "type": "timeseries",
+          "title": "Servers' clocks, off by",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "s",
+              "min": 0
+            },
+            "overrides": []
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "expr": "max by (service, server) (abs(winemall_clock_offset_seconds))",
+              "legendFormat": "{{server}} and {{service}}",
               "datasource": {
                 "type": "prometheus",
                 "uid": "${datasource}"
@@ -2152,7 +2236,7 @@ data:
             "h": 8
           },
           "type": "timeseries",
-          "title": "Disputed payments",
+          "title": "Disputes and differences",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -2174,7 +2258,16 @@ data:
             {
               "refId": "A",
               "expr": "max(winemall_payment_disputes)",
-              "legendFormat": "open",
+              "legendFormat": "disputes",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              }
+            },
+            {
+              "refId": "B",
+              "expr": "max(winemall_payment_differences)",
+              "legendFormat": "differences from the ledger",
               "datasource": {
                 "type": "prometheus",
                 "uid": "${datasource}"
@@ -2568,17 +2661,12 @@ metadata:
 ---
 apiVersion: v1
 data:
-  WINEMALL_MERCHANT_ADDRESS: 1 Sejong-daero, Jung-gu, Seoul
-  WINEMALL_MERCHANT_BUSINESSNUMBER: 000-00-00000
-  WINEMALL_MERCHANT_EMAIL: shop@winemall.example
-  WINEMALL_MERCHANT_MAILORDERNUMBER: 2026-Seoul-0000
-  WINEMALL_MERCHANT_NAME: WineMall
-  WINEMALL_MERCHANT_PHONE: 02-0000-0000
-  WINEMALL_MERCHANT_REPRESENTATIVE: Jane Roe
-  WINEMALL_SHOP_URL: https://shop.winemall.example
+  WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS: operations@winemall.example
+  WINEMALL_MAIL_FEEDBACK_TOPICS: arn:aws:sns:ap-northeast-2:000000000000:mails
+  WINEMALL_MAIL_SES_REGION: ap-northeast-2
 kind: ConfigMap
 metadata:
-  name: merchant-gh7k69mm69
+  name: notification-service-777f258hb5
   namespace: winemall
 ---
 apiVersion: v1
@@ -2588,17 +2676,6 @@ data:
 kind: ConfigMap
 metadata:
   name: notification-service-database-k7g9t5kb85
-  namespace: winemall
----
-apiVersion: v1
-data:
-  WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS: operations@winemall.example
-  WINEMALL_MAIL_FEEDBACK_TOPICS: arn:aws:sns:ap-northeast-2:000000000000:mails
-  WINEMALL_MAIL_FROM: WineMall <no-reply@winemall.example>
-  WINEMALL_MAIL_SES_REGION: ap-northeast-2
-kind: ConfigMap
-metadata:
-  name: notification-service-fgg9b9f754
   namespace: winemall
 ---
 apiVersion: v1
@@ -2622,10 +2699,9 @@ apiVersion: v1
 data:
   SPRING_DATA_REDIS_HOST: valkey
   SPRING_DATA_REDIS_PORT: "6379"
-  WINEMALL_PAYMENTS_PROVIDER_URL: https://payments.winemall.example
 kind: ConfigMap
 metadata:
-  name: order-service-9khc5fc4hm
+  name: order-service-c9499tcg2k
   namespace: winemall
 ---
 apiVersion: v1
@@ -2652,6 +2728,22 @@ data:
 kind: ConfigMap
 metadata:
   name: product-service-database-d87mk86bk5
+  namespace: winemall
+---
+apiVersion: v1
+data:
+  WINEMALL_MAIL_FROM: WineMall <no-reply@winemall.example>
+  WINEMALL_MERCHANT_ADDRESS: 1 Sejong-daero, Jung-gu, Seoul
+  WINEMALL_MERCHANT_BUSINESSNUMBER: 000-00-00000
+  WINEMALL_MERCHANT_EMAIL: shop@winemall.example
+  WINEMALL_MERCHANT_MAILORDERNUMBER: 2026-Seoul-0000
+  WINEMALL_MERCHANT_NAME: WineMall
+  WINEMALL_MERCHANT_PHONE: 02-0000-0000
+  WINEMALL_MERCHANT_REPRESENTATIVE: Jane Roe
+  WINEMALL_SHOP_URL: https://shop.winemall.example
+kind: ConfigMap
+metadata:
+  name: shop-k5dt7m5t2m
   namespace: winemall
 ---
 apiVersion: v1
@@ -2866,6 +2958,8 @@ spec:
             name: kafka-89h78tdf4d
         - configMapRef:
             name: coupon-service-c9499tcg2k
+        - configMapRef:
+            name: shop-k5dt7m5t2m
         image: ghcr.io/winemall/coupon-service:1.0.0
         lifecycle:
           preStop:
@@ -3019,9 +3113,9 @@ spec:
         - configMapRef:
             name: addresses-mtmdd6hhmt
         - configMapRef:
-            name: merchant-gh7k69mm69
-        - configMapRef:
             name: gateway-bt69692t7b
+        - configMapRef:
+            name: shop-k5dt7m5t2m
         image: ghcr.io/winemall/gateway:1.0.0
         lifecycle:
           preStop:
@@ -3147,11 +3241,13 @@ spec:
             secretKeyRef:
               key: ses-access-key
               name: notification-service
+              optional: true
         - name: WINEMALL_MAIL_SES_SECRETKEY
           valueFrom:
             secretKeyRef:
               key: ses-secret-key
               name: notification-service
+              optional: true
         - name: WINEMALL_MAIL_UNSUBSCRIBE_SECRET
           valueFrom:
             secretKeyRef:
@@ -3167,9 +3263,11 @@ spec:
         - configMapRef:
             name: kafka-89h78tdf4d
         - configMapRef:
-            name: merchant-gh7k69mm69
+            name: notification-service-777f258hb5
         - configMapRef:
-            name: notification-service-fgg9b9f754
+            name: shop-k5dt7m5t2m
+        - secretRef:
+            name: notification-service
         image: ghcr.io/winemall/notification-service:1.0.0
         lifecycle:
           preStop:
@@ -3333,6 +3431,8 @@ spec:
             name: kafka-89h78tdf4d
         - configMapRef:
             name: order-orchestrator-mh7c28g2d2
+        - configMapRef:
+            name: shop-k5dt7m5t2m
         image: ghcr.io/winemall/order-orchestrator:1.0.0
         lifecycle:
           preStop:
@@ -3500,9 +3600,11 @@ spec:
         - configMapRef:
             name: kafka-89h78tdf4d
         - configMapRef:
-            name: merchant-gh7k69mm69
+            name: order-service-c9499tcg2k
         - configMapRef:
-            name: order-service-9khc5fc4hm
+            name: shop-k5dt7m5t2m
+        - secretRef:
+            name: order-service
         image: ghcr.io/winemall/order-service:1.0.0
         lifecycle:
           preStop:
@@ -3666,6 +3768,8 @@ spec:
             name: kafka-89h78tdf4d
         - configMapRef:
             name: product-service-8d6gkd6tfm
+        - configMapRef:
+            name: shop-k5dt7m5t2m
         image: ghcr.io/winemall/product-service:1.0.0
         lifecycle:
           preStop:
@@ -3838,9 +3942,11 @@ spec:
         - configMapRef:
             name: kafka-89h78tdf4d
         - configMapRef:
-            name: merchant-gh7k69mm69
-        - configMapRef:
             name: user-service-th5d9f6f4f
+        - configMapRef:
+            name: shop-k5dt7m5t2m
+        - secretRef:
+            name: user-service
         image: ghcr.io/winemall/user-service:1.0.0
         lifecycle:
           preStop:
@@ -4747,16 +4853,11 @@ spec:
   data:
   - remoteRef:
       key: winemall/notification-service
-      property: ses-access-key
-    secretKey: ses-access-key
-  - remoteRef:
-      key: winemall/notification-service
-      property: ses-secret-key
-    secretKey: ses-secret-key
-  - remoteRef:
-      key: winemall/notification-service
       property: unsubscribe-secret
     secretKey: unsubscribe-secret
+  dataFrom:
+  - extract:
+      key: winemall/notification-service
   refreshInterval: 1h0m0s
   secretStoreRef:
     kind: ClusterSecretStore
@@ -4776,6 +4877,9 @@ spec:
       key: winemall/order-service
       property: receipt-key
     secretKey: receipt-key
+  dataFrom:
+  - extract:
+      key: winemall/order-service
   refreshInterval: 1h0m0s
   secretStoreRef:
     kind: ClusterSecretStore
@@ -4818,6 +4922,9 @@ spec:
       key: winemall/user-service
       property: keys-encryption-secret
     secretKey: keys-encryption-secret
+  dataFrom:
+  - extract:
+      key: winemall/user-service
   refreshInterval: 1h0m0s
   secretStoreRef:
     kind: ClusterSecretStore
@@ -5339,6 +5446,19 @@ kind: KafkaTopic
 metadata:
   labels:
     strimzi.io/cluster: winemall
+  name: order.settings
+  namespace: winemall
+spec:
+  config:
+    min.insync.replicas: 2
+  partitions: 1
+  replicas: 3
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  labels:
+    strimzi.io/cluster: winemall
   name: product.commands
   namespace: winemall
 spec:
@@ -5372,6 +5492,20 @@ spec:
   config:
     min.insync.replicas: 2
   partitions: 12
+  replicas: 3
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  labels:
+    strimzi.io/cluster: winemall
+  name: product.events.pack-sizes.dlt
+  namespace: winemall
+spec:
+  config:
+    min.insync.replicas: 2
+    retention.ms: 2592000000
+  partitions: 3
   replicas: 3
 ---
 apiVersion: kafka.strimzi.io/v1
@@ -5534,6 +5668,13 @@ spec:
       - Describe
       - Read
       resource:
+        name: order.settings
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
+      - Read
+      resource:
         name: coupon.commands
         patternType: literal
         type: topic
@@ -5691,6 +5832,13 @@ spec:
       - Describe
       - Read
       resource:
+        name: order.settings
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
+      - Read
+      resource:
         name: order.events
         patternType: literal
         type: topic
@@ -5823,6 +5971,13 @@ spec:
         type: group
     - operations:
       - Describe
+      - Read
+      resource:
+        name: order.settings
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
       resource:
         name: product-service.stock
         patternType: literal
@@ -5906,6 +6061,32 @@ spec:
         name: order-service.
         patternType: prefix
         type: group
+    - operations:
+      - Describe
+      resource:
+        name: product-service.database
+        patternType: literal
+        type: group
+    - operations:
+      - Describe
+      resource:
+        name: coupon-service.database
+        patternType: literal
+        type: group
+    - operations:
+      - Describe
+      resource:
+        name: order-orchestrator.database
+        patternType: literal
+        type: group
+    - operations:
+      - Describe
+      - Read
+      - Write
+      resource:
+        name: order.settings
+        patternType: literal
+        type: topic
     - operations:
       - Describe
       - Write
@@ -5998,6 +6179,21 @@ spec:
     - operations:
       - Describe
       - Read
+      resource:
+        name: product.events
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
+      - Read
+      - Write
+      resource:
+        name: product.events.pack-sizes.dlt
+        patternType: literal
+        type: topic
+    - operations:
+      - Describe
+      - Read
       - Write
       resource:
         name: user.events.leaving.dlt
@@ -6024,6 +6220,13 @@ spec:
         name: product-service.
         patternType: prefix
         type: group
+    - operations:
+      - Describe
+      - Read
+      resource:
+        name: order.settings
+        patternType: literal
+        type: topic
     - operations:
       - Describe
       - Read
@@ -6112,6 +6315,13 @@ spec:
         name: user-service.
         patternType: prefix
         type: group
+    - operations:
+      - Describe
+      - Read
+      resource:
+        name: order.settings
+        patternType: literal
+        type: topic
     - operations:
       - Describe
       - Read
@@ -6648,7 +6858,7 @@ spec:
         runbook_url: docs/runbook.md#dead-letters
         summary: '{{ $value }} dead letters of {{ $labels.topic }} are waiting in
           {{ $labels.service }} ({{ $labels.consumer }})'
-      expr: sum by (service, topic, consumer) (winemall_dead_letters) > 0
+      expr: max by (service, topic, consumer) (winemall_dead_letters) > 0
       for: 1m
       labels:
         severity: warning
@@ -6705,6 +6915,25 @@ spec:
           $labels.service }}; the pool is paused
       expr: max by (service) (winemall_pool_drift) > 0
       for: 10s
+      labels:
+        severity: page
+  - name: servers
+    rules:
+    - alert: DatabaseRewound
+      annotations:
+        runbook_url: docs/runbook.md#a-database-went-back-in-time
+        summary: The database of {{ $labels.service }} has lost transactions that
+          it had confirmed
+      expr: max by (service) (winemall_database_rewound) > 0
+      labels:
+        severity: page
+    - alert: ClocksDiffer
+      annotations:
+        runbook_url: docs/runbook.md#clocks-differ
+        summary: The clocks of {{ $labels.server }} and {{ $labels.service }} {{ $labels.instance
+          }} differ by {{ $value | humanizeDuration }}
+      expr: abs(winemall_clock_offset_seconds) > 2
+      for: 1m
       labels:
         severity: page
   - name: processes
@@ -6914,6 +7143,14 @@ spec:
       expr: max(winemall_payment_refunds{state="FAILED"}) > 0
       labels:
         severity: ticket
+    - alert: PaymentsDiffer
+      annotations:
+        runbook_url: docs/runbook.md#a-payment-differs-from-the-ledger
+        summary: '{{ $value }} payments differ from the provider''s ledger'
+      expr: max(winemall_payment_differences) > 0
+      for: 2m
+      labels:
+        severity: page
     - alert: PaymentDisputed
       annotations:
         runbook_url: docs/runbook.md#a-payment-is-disputed
@@ -6947,7 +7184,8 @@ spec:
         runbook_url: docs/runbook.md#mails-do-not-leave
         summary: A mail of kind {{ $labels.kind }} has been waiting for {{ $value
           | humanizeDuration }}
-      expr: max by (kind) (winemall_mail_oldest_age_seconds) > 600
+      expr: max by (kind) (winemall_mail_oldest_age_seconds{kind!~"ANNOUNCEMENT|RELEASE_REMINDER"})
+        > 600
       for: 5m
       labels:
         severity: warning
@@ -7537,6 +7775,13 @@ spec:
         matchLabels:
           app.kubernetes.io/component: service
           app.kubernetes.io/name: user-service
+  - ports:
+    - port: 8082
+    to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: product-service
   ingress:
   - from:
     - podSelector:
@@ -7664,6 +7909,10 @@ spec:
         matchLabels:
           app.kubernetes.io/component: service
           app.kubernetes.io/name: gateway
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: order-service
     - podSelector:
         matchLabels:
           app.kubernetes.io/component: service
@@ -8118,6 +8367,7 @@ spec:
     - hostnossl all all all reject
     synchronous:
       dataDurability: required
+      failoverQuorum: true
       method: any
       number: 1
   primaryUpdateMethod: switchover
@@ -8162,6 +8412,7 @@ spec:
     - hostnossl all all all reject
     synchronous:
       dataDurability: required
+      failoverQuorum: true
       method: any
       number: 1
   primaryUpdateMethod: switchover
@@ -8206,6 +8457,7 @@ spec:
     - hostnossl all all all reject
     synchronous:
       dataDurability: required
+      failoverQuorum: true
       method: any
       number: 1
   primaryUpdateMethod: switchover
@@ -8250,6 +8502,7 @@ spec:
     - hostnossl all all all reject
     synchronous:
       dataDurability: required
+      failoverQuorum: true
       method: any
       number: 1
   primaryUpdateMethod: switchover
@@ -8294,6 +8547,7 @@ spec:
     - hostnossl all all all reject
     synchronous:
       dataDurability: required
+      failoverQuorum: true
       method: any
       number: 1
   primaryUpdateMethod: switchover
@@ -8338,6 +8592,7 @@ spec:
     - hostnossl all all all reject
     synchronous:
       dataDurability: required
+      failoverQuorum: true
       method: any
       number: 1
   primaryUpdateMethod: switchover

@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 6ecee0ea74e801e47f2bf7602a721b70daa6f608b72e52686bb98cea0cc88057
+# Rendered by ../render from sources 003ae2ac19f75afea39385403de1d87657ae4c0e10ef9ddff7d65a51407f1f21
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -103,21 +103,6 @@ metadata:
 ---
 apiVersion: v1
 data:
-  WINEMALL_MERCHANT_ADDRESS: 1 Sejong-daero, Jung-gu, Seoul
-  WINEMALL_MERCHANT_BUSINESSNUMBER: 000-00-00000
-  WINEMALL_MERCHANT_EMAIL: shop@winemall.example
-  WINEMALL_MERCHANT_MAILORDERNUMBER: 2026-Seoul-0000
-  WINEMALL_MERCHANT_NAME: WineMall
-  WINEMALL_MERCHANT_PHONE: 02-0000-0000
-  WINEMALL_MERCHANT_REPRESENTATIVE: Jane Roe
-  WINEMALL_SHOP_URL: http://localhost:8080
-kind: ConfigMap
-metadata:
-  name: merchant-gkht4d7dmb
-  namespace: winemall
----
-apiVersion: v1
-data:
   WINEMALL_MAIL_SES_ENDPOINT: http://simulators:8025
 kind: ConfigMap
 metadata:
@@ -206,6 +191,25 @@ data:
 kind: ConfigMap
 metadata:
   name: product-service-database-4h558mg2kf
+  namespace: winemall
+---
+apiVersion: v1
+data:
+  WINEMALL_IDENTIFICATION_AGENCY: SIMULATOR
+  WINEMALL_MAIL_FROM: WineMall <no-reply@winemall.example>
+  WINEMALL_MAIL_PROVIDER: SIMULATOR
+  WINEMALL_MERCHANT_ADDRESS: 1 Sejong-daero, Jung-gu, Seoul
+  WINEMALL_MERCHANT_BUSINESSNUMBER: 000-00-00000
+  WINEMALL_MERCHANT_EMAIL: shop@winemall.example
+  WINEMALL_MERCHANT_MAILORDERNUMBER: 2026-Seoul-0000
+  WINEMALL_MERCHANT_NAME: WineMall
+  WINEMALL_MERCHANT_PHONE: 02-0000-0000
+  WINEMALL_MERCHANT_REPRESENTATIVE: Jane Roe
+  WINEMALL_PAYMENTS_PROVIDER_KIND: SIMULATOR
+  WINEMALL_SHOP_URL: http://localhost:8080
+kind: ConfigMap
+metadata:
+  name: shop-6k729tcmgb
   namespace: winemall
 ---
 apiVersion: v1
@@ -469,6 +473,8 @@ spec:
             name: kafka-9245ft4864
         - configMapRef:
             name: coupon-service-c9499tcg2k
+        - configMapRef:
+            name: shop-6k729tcmgb
         image: ghcr.io/winemall/coupon-service:1.0.0
         lifecycle:
           preStop:
@@ -591,9 +597,9 @@ spec:
         - configMapRef:
             name: addresses-mtmdd6hhmt
         - configMapRef:
-            name: merchant-gkht4d7dmb
-        - configMapRef:
             name: gateway-ghc87f2465
+        - configMapRef:
+            name: shop-6k729tcmgb
         image: ghcr.io/winemall/gateway:1.0.0
         lifecycle:
           preStop:
@@ -719,11 +725,13 @@ spec:
             secretKeyRef:
               key: ses-access-key
               name: notification-service
+              optional: true
         - name: WINEMALL_MAIL_SES_SECRETKEY
           valueFrom:
             secretKeyRef:
               key: ses-secret-key
               name: notification-service
+              optional: true
         - name: WINEMALL_MAIL_UNSUBSCRIBE_SECRET
           valueFrom:
             secretKeyRef:
@@ -737,9 +745,11 @@ spec:
         - configMapRef:
             name: kafka-9245ft4864
         - configMapRef:
-            name: merchant-gkht4d7dmb
-        - configMapRef:
             name: notification-service-56f9t96m84
+        - configMapRef:
+            name: shop-6k729tcmgb
+        - secretRef:
+            name: notification-service
         image: ghcr.io/winemall/notification-service:1.0.0
         lifecycle:
           preStop:
@@ -872,6 +882,8 @@ spec:
             name: kafka-9245ft4864
         - configMapRef:
             name: order-orchestrator-mh7c28g2d2
+        - configMapRef:
+            name: shop-6k729tcmgb
         image: ghcr.io/winemall/order-orchestrator:1.0.0
         lifecycle:
           preStop:
@@ -1013,9 +1025,11 @@ spec:
         - configMapRef:
             name: kafka-9245ft4864
         - configMapRef:
-            name: merchant-gkht4d7dmb
-        - configMapRef:
             name: order-service-k48dtdg526
+        - configMapRef:
+            name: shop-6k729tcmgb
+        - secretRef:
+            name: order-service
         image: ghcr.io/winemall/order-service:1.0.0
         lifecycle:
           preStop:
@@ -1148,6 +1162,8 @@ spec:
             name: kafka-9245ft4864
         - configMapRef:
             name: product-service-b8mgg8c2ct
+        - configMapRef:
+            name: shop-6k729tcmgb
         image: ghcr.io/winemall/product-service:1.0.0
         lifecycle:
           preStop:
@@ -1289,9 +1305,11 @@ spec:
         - configMapRef:
             name: kafka-9245ft4864
         - configMapRef:
-            name: merchant-gkht4d7dmb
-        - configMapRef:
             name: user-service-th5d9f6f4f
+        - configMapRef:
+            name: shop-6k729tcmgb
+        - secretRef:
+            name: user-service
         image: ghcr.io/winemall/user-service:1.0.0
         lifecycle:
           preStop:
@@ -2656,6 +2674,13 @@ spec:
         matchLabels:
           app.kubernetes.io/component: service
           app.kubernetes.io/name: user-service
+  - ports:
+    - port: 8082
+    to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: product-service
   ingress:
   - from:
     - podSelector:
@@ -2732,6 +2757,10 @@ spec:
         matchLabels:
           app.kubernetes.io/component: service
           app.kubernetes.io/name: gateway
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: order-service
     - podSelector:
         matchLabels:
           app.kubernetes.io/component: service

@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 6ecee0ea74e801e47f2bf7602a721b70daa6f608b72e52686bb98cea0cc88057
+# Rendered by ../render from sources 003ae2ac19f75afea39385403de1d87657ae4c0e10ef9ddff7d65a51407f1f21
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -39,8 +39,11 @@ data:
   SPRING_KAFKA_ADMIN_OPERATIONTIMEOUT: 60s
   WINEMALL_ADMIN_EMAIL: admin@winemall.example
   WINEMALL_AUDIT_SCHEDULE_INTERVAL: 15m
+  WINEMALL_IDENTIFICATION_AGENCY: SIMULATOR
   WINEMALL_KAFKA_SERVERS: kafka:9092
   WINEMALL_LIMITS_TRUSTEDPROXIES: 10.0.0.0/8
+  WINEMALL_MAIL_FROM: WineMall <no-reply@winemall.example>
+  WINEMALL_MAIL_PROVIDER: SIMULATOR
   WINEMALL_MAIL_SES_ENDPOINT: http://simulators:8025
   WINEMALL_MERCHANT_ADDRESS: 1 Sejong-daero, Jung-gu, Seoul
   WINEMALL_MERCHANT_BUSINESSNUMBER: 000-00-00000
@@ -49,13 +52,14 @@ data:
   WINEMALL_MERCHANT_NAME: WineMall
   WINEMALL_MERCHANT_PHONE: 02-0000-0000
   WINEMALL_MERCHANT_REPRESENTATIVE: Jane Roe
+  WINEMALL_PAYMENTS_PROVIDER_KIND: SIMULATOR
   WINEMALL_PAYMENTS_PROVIDER_URL: http://simulators:8091
   WINEMALL_POSTGRES_ADDRESS: postgres:5432
   WINEMALL_REPLENISHMENT_FACTORY_URL: http://simulators:8090
   WINEMALL_SHOP_URL: http://localhost:8080
 kind: ConfigMap
 metadata:
-  name: shop-6hm5df8kh6
+  name: shop-77hft47ght
   namespace: winemall
 ---
 apiVersion: v1
@@ -265,11 +269,13 @@ spec:
             secretKeyRef:
               key: ses-access-key
               name: notification-service
+              optional: true
         - name: WINEMALL_MAIL_SES_SECRETKEY
           valueFrom:
             secretKeyRef:
               key: ses-secret-key
               name: notification-service
+              optional: true
         - name: WINEMALL_MAIL_UNSUBSCRIBE_SECRET
           valueFrom:
             secretKeyRef:
@@ -277,7 +283,13 @@ spec:
               name: notification-service
         envFrom:
         - configMapRef:
-            name: shop-6hm5df8kh6
+            name: shop-77hft47ght
+        - secretRef:
+            name: user-service
+        - secretRef:
+            name: order-service
+        - secretRef:
+            name: notification-service
         image: ghcr.io/winemall/all-in-one:1.0.0
         lifecycle:
           preStop:

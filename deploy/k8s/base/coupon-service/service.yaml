@@ -44,6 +44,7 @@ spec:
             - configMapRef: {name: coupon-service-database}
             - configMapRef: {name: kafka}
             - configMapRef: {name: coupon-service}
+            - configMapRef: {name: shop}
           env:
             - name: WINEMALL_POSTGRES_PASSWORD
               valueFrom:

@@ -42,8 +42,8 @@ spec:
             - {name: metrics, containerPort: 8088}
           envFrom:
             - configMapRef: {name: addresses}
-            - configMapRef: {name: merchant}
             - configMapRef: {name: gateway}
+            - configMapRef: {name: shop}
           env:
             - name: VALKEY_PASSWORD
               valueFrom:

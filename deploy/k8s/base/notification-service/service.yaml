@@ -43,18 +43,20 @@ spec:
             - configMapRef: {name: addresses}
             - configMapRef: {name: notification-service-database}
             - configMapRef: {name: kafka}
-            - configMapRef: {name: merchant}
             - configMapRef: {name: notification-service}
+            - configMapRef: {name: shop}
+            # The secrets of its providers, under the names of their variables.
+            - secretRef: {name: notification-service}
           env:
             - name: WINEMALL_POSTGRES_PASSWORD
               valueFrom:
                 secretKeyRef: {name: notifications-app, key: password}
             - name: WINEMALL_MAIL_SES_ACCESSKEY
               valueFrom:
-                secretKeyRef: {name: notification-service, key: ses-access-key}
+                secretKeyRef: {name: notification-service, key: ses-access-key, optional: true}
             - name: WINEMALL_MAIL_SES_SECRETKEY
               valueFrom:
-                secretKeyRef: {name: notification-service, key: ses-secret-key}
+                secretKeyRef: {name: notification-service, key: ses-secret-key, optional: true}
             - name: WINEMALL_MAIL_UNSUBSCRIBE_SECRET
               valueFrom:
                 secretKeyRef: {name: notification-service, key: unsubscribe-secret}

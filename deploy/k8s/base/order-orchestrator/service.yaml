@@ -44,6 +44,7 @@ spec:
             - configMapRef: {name: order-orchestrator-database}
             - configMapRef: {name: kafka}
             - configMapRef: {name: order-orchestrator}
+            - configMapRef: {name: shop}
           env:
             - name: WINEMALL_POSTGRES_PASSWORD
               valueFrom:

@@ -26,3 +26,8 @@ spec:
             matchLabels: {app.kubernetes.io/name: user-service, app.kubernetes.io/component: service}
       ports:
         - {port: 8081}
+    - to:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: product-service, app.kubernetes.io/component: service}
+      ports:
+        - {port: 8082}

@@ -43,8 +43,10 @@ spec:
             - configMapRef: {name: addresses}
             - configMapRef: {name: order-service-database}
             - configMapRef: {name: kafka}
-            - configMapRef: {name: merchant}
             - configMapRef: {name: order-service}
+            - configMapRef: {name: shop}
+            # The secrets of its providers, under the names of their variables.
+            - secretRef: {name: order-service}
           env:
             - name: WINEMALL_POSTGRES_PASSWORD
               valueFrom:

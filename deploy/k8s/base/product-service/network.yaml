@@ -15,6 +15,8 @@ spec:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: gateway, app.kubernetes.io/component: service}
         - podSelector:
+            matchLabels: {app.kubernetes.io/name: order-service, app.kubernetes.io/component: service}
+        - podSelector:
             matchLabels: {app.kubernetes.io/name: order-orchestrator, app.kubernetes.io/component: service}
         - podSelector:
             matchLabels: {app.kubernetes.io/name: notification-service, app.kubernetes.io/component: service}

@@ -44,6 +44,7 @@ spec:
             - configMapRef: {name: product-service-database}
             - configMapRef: {name: kafka}
             - configMapRef: {name: product-service}
+            - configMapRef: {name: shop}
           env:
             - name: WINEMALL_POSTGRES_PASSWORD
               valueFrom:

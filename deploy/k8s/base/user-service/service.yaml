@@ -43,8 +43,10 @@ spec:
             - configMapRef: {name: addresses}
             - configMapRef: {name: user-service-database}
             - configMapRef: {name: kafka}
-            - configMapRef: {name: merchant}
             - configMapRef: {name: user-service}
+            - configMapRef: {name: shop}
+            # The secrets of its providers, under the names of their variables.
+            - secretRef: {name: user-service}
           env:
             - name: WINEMALL_POSTGRES_PASSWORD
               valueFrom:

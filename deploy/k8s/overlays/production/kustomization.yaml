@@ -39,7 +39,8 @@ configMapGenerator:
       - WINEMALL_LIMITS_TRUSTEDPROXIES=10.0.0.0/8
       # One request in a hundred is traced.
       - WINEMALL_TRACING_SAMPLED=0.01
-  - name: merchant
+  # Every service gets these, and they override its own. Any setting of docs/settings.md but a secret can be added.
+  - name: shop
     literals:
       - WINEMALL_SHOP_URL=https://shop.winemall.example
       - WINEMALL_MERCHANT_NAME=WineMall
@@ -49,16 +50,13 @@ configMapGenerator:
       - WINEMALL_MERCHANT_EMAIL=shop@winemall.example
       - WINEMALL_MERCHANT_BUSINESSNUMBER=000-00-00000
       - WINEMALL_MERCHANT_MAILORDERNUMBER=2026-Seoul-0000
+      - WINEMALL_MAIL_FROM=WineMall <no-reply@winemall.example>
+      # Add the account of a payment provider here (docs/payments.md). Without one, the shop takes no money.
   - name: notification-service
     literals:
       - WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS=operations@winemall.example
-      - WINEMALL_MAIL_FROM=WineMall <no-reply@winemall.example>
       - WINEMALL_MAIL_SES_REGION=ap-northeast-2
       - WINEMALL_MAIL_FEEDBACK_TOPICS=arn:aws:sns:ap-northeast-2:000000000000:mails
-  - name: order-service
-    behavior: merge
-    literals:
-      - WINEMALL_PAYMENTS_PROVIDER_URL=https://payments.winemall.example
   - name: product-service
     literals:
       - WINEMALL_REPLENISHMENT_FACTORY_URL=https://factory.winemall.example

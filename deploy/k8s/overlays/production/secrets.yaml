@@ -8,6 +8,9 @@ spec:
   refreshInterval: 1h0m0s
   secretStoreRef: {kind: ClusterSecretStore, name: winemall}
   target: {name: user-service, creationPolicy: Owner}
+  # All properties, so that the secrets of its providers can be added in the store.
+  dataFrom:
+    - extract: {key: winemall/user-service}
   data:
     - secretKey: admin-password
       remoteRef: {key: winemall/user-service, property: admin-password}
@@ -34,6 +37,9 @@ spec:
   refreshInterval: 1h0m0s
   secretStoreRef: {kind: ClusterSecretStore, name: winemall}
   target: {name: order-service, creationPolicy: Owner}
+  # All properties, so that the secrets of its providers can be added in the store.
+  dataFrom:
+    - extract: {key: winemall/order-service}
   data:
     - secretKey: receipt-key
       remoteRef: {key: winemall/order-service, property: receipt-key}
@@ -58,11 +64,10 @@ spec:
   refreshInterval: 1h0m0s
   secretStoreRef: {kind: ClusterSecretStore, name: winemall}
   target: {name: notification-service, creationPolicy: Owner}
+  # All properties, so that the secrets of its providers can be added in the store.
+  dataFrom:
+    - extract: {key: winemall/notification-service}
   data:
-    - secretKey: ses-access-key
-      remoteRef: {key: winemall/notification-service, property: ses-access-key}
-    - secretKey: ses-secret-key
-      remoteRef: {key: winemall/notification-service, property: ses-secret-key}
     - secretKey: unsubscribe-secret
       remoteRef: {key: winemall/notification-service, property: unsubscribe-secret}
 ---

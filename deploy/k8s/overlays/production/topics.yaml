@@ -34,6 +34,16 @@ spec:
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata:
+  name: order.settings
+  labels: {strimzi.io/cluster: winemall}
+spec:
+  partitions: 1
+  replicas: 3
+  config: {min.insync.replicas: 2}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
   name: order.outcomes
   labels: {strimzi.io/cluster: winemall}
 spec:
@@ -265,6 +275,16 @@ apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata:
   name: order.events.orders.dlt
+  labels: {strimzi.io/cluster: winemall}
+spec:
+  partitions: 3
+  replicas: 3
+  config: {min.insync.replicas: 2, retention.ms: 2592000000}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: product.events.pack-sizes.dlt
   labels: {strimzi.io/cluster: winemall}
 spec:
   partitions: 3

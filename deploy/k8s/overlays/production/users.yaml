@@ -11,6 +11,8 @@ spec:
     acls:
       - resource: {type: group, name: user-service., patternType: prefix}
         operations: [Describe, Read]
+      - resource: {type: topic, name: order.settings, patternType: literal}
+        operations: [Describe, Read]
       - resource: {type: topic, name: order.events, patternType: literal}
         operations: [Describe, Read]
       - resource: {type: topic, name: user.events, patternType: literal}
@@ -31,6 +33,8 @@ spec:
     type: simple
     acls:
       - resource: {type: group, name: product-service., patternType: prefix}
+        operations: [Describe, Read]
+      - resource: {type: topic, name: order.settings, patternType: literal}
         operations: [Describe, Read]
       - resource: {type: topic, name: order.events, patternType: literal}
         operations: [Describe, Read]
@@ -63,6 +67,15 @@ spec:
     acls:
       - resource: {type: group, name: order-service., patternType: prefix}
         operations: [Describe, Read]
+      # Reads whether the databases that orders rely on went back in time (ADR 68).
+      - resource: {type: group, name: product-service.database, patternType: literal}
+        operations: [Describe]
+      - resource: {type: group, name: coupon-service.database, patternType: literal}
+        operations: [Describe]
+      - resource: {type: group, name: order-orchestrator.database, patternType: literal}
+        operations: [Describe]
+      - resource: {type: topic, name: order.settings, patternType: literal}
+        operations: [Describe, Read, Write]
       - resource: {type: topic, name: order.events, patternType: literal}
         operations: [Describe, Write]
       - resource: {type: topic, name: order.entries, patternType: literal}
@@ -87,6 +100,10 @@ spec:
         operations: [Describe, Read, Write]
       - resource: {type: topic, name: coupon.events.live.dlt, patternType: literal}
         operations: [Describe, Read, Write]
+      - resource: {type: topic, name: product.events, patternType: literal}
+        operations: [Describe, Read]
+      - resource: {type: topic, name: product.events.pack-sizes.dlt, patternType: literal}
+        operations: [Describe, Read, Write]
       - resource: {type: topic, name: user.events.leaving.dlt, patternType: literal}
         operations: [Describe, Read, Write]
 ---
@@ -101,6 +118,8 @@ spec:
     type: simple
     acls:
       - resource: {type: group, name: coupon-service., patternType: prefix}
+        operations: [Describe, Read]
+      - resource: {type: topic, name: order.settings, patternType: literal}
         operations: [Describe, Read]
       - resource: {type: topic, name: coupon.commands, patternType: literal}
         operations: [Describe, Read]
@@ -126,6 +145,8 @@ spec:
     type: simple
     acls:
       - resource: {type: group, name: order-orchestrator., patternType: prefix}
+        operations: [Describe, Read]
+      - resource: {type: topic, name: order.settings, patternType: literal}
         operations: [Describe, Read]
       # Reads the consumer lag of the saga's participants.
       - resource: {type: group, name: product-service.stock, patternType: literal}
@@ -158,6 +179,8 @@ spec:
     type: simple
     acls:
       - resource: {type: group, name: notification-service., patternType: prefix}
+        operations: [Describe, Read]
+      - resource: {type: topic, name: order.settings, patternType: literal}
         operations: [Describe, Read]
       - resource: {type: topic, name: order.events, patternType: literal}
         operations: [Describe, Read]

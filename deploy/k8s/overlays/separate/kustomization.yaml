@@ -17,7 +17,8 @@ configMapGenerator:
   - name: kafka
     literals:
       - WINEMALL_KAFKA_SERVERS=kafka:9092
-  - name: merchant
+  # Every service gets these, and they override its own. Any setting of docs/settings.md but a secret can be added.
+  - name: shop
     literals:
       # The forwarded port of README.md; with an Ingress controller, the host of door.yaml.
       - WINEMALL_SHOP_URL=http://localhost:8080
@@ -28,6 +29,11 @@ configMapGenerator:
       - WINEMALL_MERCHANT_EMAIL=shop@winemall.example
       - WINEMALL_MERCHANT_BUSINESSNUMBER=000-00-00000
       - WINEMALL_MERCHANT_MAILORDERNUMBER=2026-Seoul-0000
+      # The simulators make the shop a trial, and each page says so.
+      - WINEMALL_PAYMENTS_PROVIDER_KIND=SIMULATOR
+      - WINEMALL_IDENTIFICATION_AGENCY=SIMULATOR
+      - WINEMALL_MAIL_PROVIDER=SIMULATOR
+      - WINEMALL_MAIL_FROM=WineMall <no-reply@winemall.example>
   - name: notification-service
     literals:
       - WINEMALL_MAIL_SES_ENDPOINT=http://simulators:8025

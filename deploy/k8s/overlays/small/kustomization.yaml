@@ -10,6 +10,7 @@ resources:
 components:
   - ../../release
 configMapGenerator:
+  # Any setting of docs/settings.md but a secret can be added.
   - name: shop
     literals:
       - WINEMALL_POSTGRES_ADDRESS=postgres:5432
@@ -31,6 +32,11 @@ configMapGenerator:
       - WINEMALL_MERCHANT_EMAIL=shop@winemall.example
       - WINEMALL_MERCHANT_BUSINESSNUMBER=000-00-00000
       - WINEMALL_MERCHANT_MAILORDERNUMBER=2026-Seoul-0000
+      # The simulators make the shop a trial, and each page says so.
+      - WINEMALL_PAYMENTS_PROVIDER_KIND=SIMULATOR
+      - WINEMALL_IDENTIFICATION_AGENCY=SIMULATOR
+      - WINEMALL_MAIL_PROVIDER=SIMULATOR
+      - WINEMALL_MAIL_FROM=WineMall <no-reply@winemall.example>
       - WINEMALL_PAYMENTS_PROVIDER_URL=http://simulators:8091
       - WINEMALL_REPLENISHMENT_FACTORY_URL=http://simulators:8090
       - WINEMALL_AUDIT_SCHEDULE_INTERVAL=15m

@@ -48,6 +48,10 @@ spec:
             - {name: http, containerPort: 8080}
           envFrom:
             - configMapRef: {name: shop}
+            # The secrets of the providers, under the names of their variables.
+            - secretRef: {name: user-service}
+            - secretRef: {name: order-service}
+            - secretRef: {name: notification-service}
           env:
             - {name: SERVER_ADDRESS, value: 127.0.0.1}
             # The variables that are named after the service's database.
@@ -99,10 +103,10 @@ spec:
                 secretKeyRef: {name: product-service, key: deliveries-secret}
             - name: WINEMALL_MAIL_SES_ACCESSKEY
               valueFrom:
-                secretKeyRef: {name: notification-service, key: ses-access-key}
+                secretKeyRef: {name: notification-service, key: ses-access-key, optional: true}
             - name: WINEMALL_MAIL_SES_SECRETKEY
               valueFrom:
-                secretKeyRef: {name: notification-service, key: ses-secret-key}
+                secretKeyRef: {name: notification-service, key: ses-secret-key, optional: true}
             - name: WINEMALL_MAIL_UNSUBSCRIBE_SECRET
               valueFrom:
                 secretKeyRef: {name: notification-service, key: unsubscribe-secret}

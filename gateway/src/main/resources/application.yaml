@@ -116,7 +116,7 @@ winemall:
     ordinary: 5s
     credentials: 10s
     payment: 15s
-    entry: 5s
+    entry: 15s
     waiting: 5s
     operations: 15s
     audit: 55s

@@ -1,11 +1,9 @@
 # These secrets are public, so that the service refuses them without this profile.
 winemall.mail:
+  from: WineMall <no-reply@winemall.example>
   per-second: 200
   unsubscribe.secret: these-links-are-for-the-local-mall-only
-  ses:
-    endpoint: http://127.0.0.1:8025
-    access-key: local
-    secret-key: local
+  ses.endpoint: http://127.0.0.1:8025
   # The simulator of SES also plays SNS.
   feedback:
     topics: ["arn:aws:sns:ap-northeast-2:000000000000:mails"]

@@ -3,10 +3,11 @@ server.port: 8086
 winemall:
   database: notifications
   mail:
-    # An address that is verified at SES.
-    from: WineMall <no-reply@winemall.example>
     ses:
       region: ap-northeast-2
+  lookups:
+    orders: ${winemall.services.order-service.address}
+    products: ${winemall.services.product-service.address}
   dead-letter-digest:
     operations-address: operations@winemall.example
     services:

@@ -11,6 +11,7 @@ winemall:
     order-orchestrator: http://127.0.0.1:${server.port}
     notification-service: ${winemall.services.notification-service.address}
   audit:
+    users: ${winemall.auditor.users}
     products: ${winemall.services.product-service.address}
     orders: ${winemall.services.order-service.address}
     coupons: ${winemall.services.coupon-service.address}

@@ -19,3 +19,11 @@ winemall.fulfilment:
       address: {ko: 부산광역시 해운대구 해운대로 570, en: "570 Haeundae-ro, Haeundae-gu, Busan"}
       hours: {ko: 화-일 12시-20시, en: "Tuesday to Sunday 12:00-20:00"}
       licence: local-2
+winemall.merchant:
+  name: WineMall (local)
+  representative: Jane Roe
+  address: 1 Sejong-daero, Jung-gu, Seoul
+  phone: "02-0000-0000"
+  email: shop@winemall.local
+  business-number: 000-00-00000
+  mail-order-number: 2026-Seoul-0000

@@ -15,7 +15,9 @@ spec:
     podAntiAffinityType: required
     topologyKey: topology.kubernetes.io/zone
   postgresql:
-    synchronous: {method: any, number: 1, dataDurability: required}
+    # A commit waits for one of the two replicas. If that one is lost together with the primary, `failoverQuorum` keeps the
+    # other one, which may lack the commit, from being promoted.
+    synchronous: {method: any, number: 1, dataDurability: required, failoverQuorum: true}
     # Refuses connections without TLS.
     pg_hba: [hostnossl all all all reject]
     parameters:

@@ -7,7 +7,7 @@ spring:
   # Longer than the longest request, which may wait for 30 s (Prefer: wait).
   lifecycle.timeout-per-shutdown-phase: 40s
   datasource:
-    url: jdbc:postgresql://${winemall.postgres.address:127.0.0.1:54320}/${winemall.database}?reWriteBatchedInserts=true&ApplicationName=${spring.application.name}${winemall.postgres.parameters:}
+    url: jdbc:postgresql://${winemall.postgres.address:127.0.0.1:15432}/${winemall.database}?reWriteBatchedInserts=true&ApplicationName=${spring.application.name}${winemall.postgres.parameters:}
     username: ${winemall.postgres.user:${winemall.database}}
     password: ${winemall.postgres.password:${winemall.database}}
     hikari:
@@ -51,7 +51,8 @@ spring:
     locations: ["classpath:db/starter", "classpath:${winemall.migrations-directory:db/migration}"]
     # The starter's migrations have versions 0.x and may be added after those of a service.
     out-of-order: true
-    # Lets an older version start on the schema of a newer one, during a rolling update or a rollback.
+    # Lets an older version start on the schema of a newer one, during a rolling update or a rollback. VersionGuards
+    # refuses the data that it cannot handle.
     ignore-migration-patterns: ["*:future", "*:missing"]
     connect-retries: 20
     connect-retries-interval: 1s

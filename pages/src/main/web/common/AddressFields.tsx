@@ -17,25 +17,34 @@ const NEW = "new";
 type Known = Pick<Fulfilment, "address" | "note">;
 
 type Props = {
-  /** What the order has now. */
+  /** The order's current address and note. */
   present?: Known | undefined;
   /** Staff are not offered their own earlier addresses. */
   isForStaff?: boolean;
+  /** Only staff change the country of a paid order. */
+  isCountryFixed?: boolean;
 };
 
-/** The fields of an address and the note to the courier, filled with the last ones used. */
-export function AddressFields({ present, isForStaff }: Props) {
+/**
+ * The fields for an address and for the note to the courier. They start with the customer's last
+ * address.
+ */
+export function AddressFields({ present, isForStaff, isCountryFixed }: Props) {
   const loaded = useLoaded<EarlierAddress[]>(isForStaff ? undefined : "/api/addresses");
   const rules = useLoaded<Api["AddressRules"]>("/api/addresses/rules");
   const [choice, choose] = useState<string>();
   const { problem, run } = useAction();
   const id = useId();
-  // Fields that were shown earlier would lose what was typed. After a refusal they are empty.
+  // The fields wait for their defaults, because filling them in later would overwrite what was
+  // typed. If a request is refused, they start empty.
   if (!(rules.data ?? rules.problem) || !(isForStaff || (loaded.data ?? loaded.problem))) {
     return <progress aria-label={text.loading} />;
   }
 
-  const earlier = loaded.data ?? [];
+  // An address in another country would be refused.
+  const home = present?.address?.country;
+  const countries = isCountryFixed && home ? [home] : (rules.data?.countries ?? []);
+  const earlier = (loaded.data ?? []).filter(({ address }) => countries.includes(address.country));
   const chosen = choice ?? (present ? PRESENT : (earlier[0]?.id ?? NEW));
   const used = earlier.find((it) => it.id === chosen);
   const forget = async () => {
@@ -73,7 +82,7 @@ export function AddressFields({ present, isForStaff }: Props) {
       <Fields
         key={JSON.stringify([chosen, chosen === PRESENT ? present : used])}
         known={(chosen === PRESENT ? present : used) ?? {}}
-        rules={rules.data}
+        rules={rules.data && { ...rules.data, countries }}
         onInput={() => choose(chosen)}
       />
     </>
@@ -83,13 +92,16 @@ export function AddressFields({ present, isForStaff }: Props) {
 type FieldsProps = { known: Known; rules: Api["AddressRules"] | undefined; onInput: () => void };
 
 function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
-  const [country, setCountry] = useState(address?.country ?? shop.country);
+  const [country, setCountry] = useState(
+    address?.country ??
+      (!rules || rules.countries.includes(shop.country) ? shop.country : rules.countries[0]!),
+  );
   const [isAbroad, setAbroad] = useState(country !== shop.country);
   const fields = useRef<HTMLDivElement>(null);
   const id = useId();
   const field = (name: string) =>
     fields.current!.querySelector<HTMLInputElement>(`[name=${name}]`)!;
-  // The button that was pressed is gone.
+  // The pressed button has just been removed, so the focus needs a new place.
   useEffect(() => {
     if (isAbroad && country === shop.country) field("country").focus();
   }, [isAbroad]);
@@ -172,7 +184,7 @@ function Fields({ known: { address, note }, rules, onInput }: FieldsProps) {
         maxLength={200}
         defaultValue={address?.line2}
       />
-      {!isAbroad && rules && (
+      {!isAbroad && rules && rules.countries.length > 1 && (
         <p>
           <button class="link" type="button" onClick={() => setAbroad(true)}>
             {text.abroad}

@@ -5,7 +5,10 @@ import { language } from "./language";
 import { call } from "./session";
 import { useAction } from "./useAction";
 
-/** Finds an address and its post code. It is inside the form of the address, so it has none. */
+/**
+ * Searches for an address and its postal code. It has no form of its own, because it is shown
+ * inside the address form.
+ */
 export function AddressSearch({ onFound }: { onFound: (address: Api["FoundAddress"]) => void }) {
   const [found, setFound] = useState<Api["FoundAddresses"]>();
   const { isBusy, problem, run } = useAction();

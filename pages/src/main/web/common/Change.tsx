@@ -10,7 +10,10 @@ type Props = {
   /** Shown after the change, if nothing else on the page shows it. */
   done?: string;
   isDangerous?: boolean;
-  /** Empties the form afterwards, because sending it again would count again. */
+  /**
+   * Empties the form after a change. Use it where sending the same values again would apply the
+   * change twice.
+   */
   isCumulative?: boolean;
   action: (fields: Record<string, string>) => Promise<unknown>;
   children: ComponentChildren;

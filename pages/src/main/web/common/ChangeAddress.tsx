@@ -21,6 +21,10 @@ export const ChangeAddress = ({ order, reload, isForStaff = false }: Props) => (
       await reload();
     }}
   >
-    <AddressFields present={order.fulfilment} isForStaff={isForStaff} />
+    <AddressFields
+      present={order.fulfilment}
+      isForStaff={isForStaff}
+      isCountryFixed={!isForStaff && (order.status === "PREPARING" || !!order.boxId)}
+    />
   </Change>
 );

@@ -12,30 +12,49 @@ type Props = {
   /** Added to the class `button`. */
   class?: string;
   action: (fields: Record<string, string>) => Promise<unknown>;
-  /** The consequences, and fields of the form. */
+  /** Called when the dialog opens or closes. */
+  onToggle?: (isOpen: boolean) => void;
+  /** Keeps the action from being confirmed, for example until its consequences are shown. */
+  isBlocked?: boolean;
+  /** Explains the consequences, and may contain form fields. */
   children?: ComponentChildren;
 };
 
 /** A button that asks for confirmation, for actions that cannot be undone. */
-export function ConfirmButton({ label, title, keep, class: look = "", action, children }: Props) {
+export function ConfirmButton({
+  label,
+  title,
+  keep,
+  class: look = "",
+  action,
+  onToggle,
+  isBlocked = false,
+  children,
+}: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   const { isBusy, problem, run } = useAction();
   const id = useId();
   const submit = (event: SubmitEvent) => {
     const form = event.currentTarget as HTMLFormElement;
     const fields = fieldsOf(event);
+    if (isBlocked) return;
     void run(async () => {
       await action(fields);
       form.reset();
       dialog.current?.close();
     });
   };
+  const open = () => {
+    dialog.current!.showModal();
+    onToggle?.(true);
+  };
   return (
     <>
-      <button class={`button ${look}`} type="button" onClick={() => dialog.current!.showModal()}>
+      {" "}
+      <button class={`button ${look}`} type="button" onClick={open}>
         {label}
       </button>
-      <dialog ref={dialog} aria-labelledby={id}>
+      <dialog ref={dialog} aria-labelledby={id} onClose={() => onToggle?.(false)}>
         <form class="stack" onSubmit={submit}>
           <h2 id={id}>{title}</h2>
           {children}
@@ -44,7 +63,7 @@ export function ConfirmButton({ label, title, keep, class: look = "", action, ch
             <button class="button" type="button" onClick={() => dialog.current!.close()}>
               {keep}
             </button>
-            <button class="button danger" aria-disabled={isBusy}>
+            <button class="button danger" aria-disabled={isBusy || isBlocked}>
               {label}
             </button>
           </div>

@@ -9,7 +9,7 @@ export function useSecondsLeft(to: string | undefined): number {
   const [seconds, setSeconds] = useState(left);
 
   useEffect(() => {
-    // On the second, so that late timers do not add up.
+    // Each tick is timed to the next full second, so that the delays of late timers do not add up.
     let timer = 0;
     const tick = () => {
       setSeconds(left());

@@ -1,25 +1,20 @@
 import type { ComponentChildren } from "preact";
 import { messages } from "../messages";
 import { Announcements } from "./announce";
+import { Brand } from "./Brand";
 import { language, speak } from "./language";
-import { url } from "./router";
 import { shop } from "./shop";
-
-/** @property pages the paths on which it is the current entry */
-export type MenuEntry = { label: string; href: string; pages?: RegExp };
 
 type Props = {
   home: string;
-  menuLabel: string;
-  menu: MenuEntry[];
-  /** At the end of the header: the logged-in member. */
+  menu: ComponentChildren;
+  /** Shown at the end of the header, for example the name of the logged-in member. */
   end: ComponentChildren;
   children: ComponentChildren;
 };
 
 /** The header and footer of all pages. */
-export function Frame({ home, menuLabel, menu, end, children }: Props) {
-  const { pathname } = url.use();
+export function Frame({ home, menu, end, children }: Props) {
   const other = language === "ko" ? "en" : "ko";
   return (
     <>
@@ -29,23 +24,9 @@ export function Frame({ home, menuLabel, menu, end, children }: Props) {
       <header class="header">
         <div class="page">
           <a class="logo" href={home}>
-            <svg viewBox="0 0 24 16" aria-hidden="true">
-              <path
-                fill="none"
-                stroke="currentColor"
-                stroke-width="2"
-                d="M4 1v14M9 1v14M14 1v14M19 1v14M0 12 23 4"
-              />
-            </svg>
-            WineMall
+            <Brand />
           </a>
-          <nav class="nav" aria-label={menuLabel}>
-            {menu.map(({ label, href, pages }) => (
-              <a key={href} href={href} aria-current={pages?.test(pathname) ? "page" : undefined}>
-                {label}
-              </a>
-            ))}
-          </nav>
+          {menu}
           <div class="row push">
             <button
               class="link"

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { shop } from "./shop";
 
 let isFirstPage = true;
 
@@ -17,7 +18,7 @@ export function Page(props: { title: string; class?: string; children: Component
     isFirstPage = false;
   }, []);
   useEffect(() => {
-    document.title = `${props.title} – WineMall`;
+    document.title = `${props.title} – ${shop.shopName}`;
   }, [props.title]);
 
   return (

@@ -1,7 +1,10 @@
 import { messages } from "../messages";
 import type { Shipment } from "./api";
 
-/** An instance of the version before answers without `parcels`. */
+/**
+ * The parcels of a shipment. During a rolling update, the previous version of order-service answers
+ * without `parcels`.
+ */
 export const parcelsOf = (shipment: Shipment): Shipment["parcels"] =>
   shipment.parcels ?? [{ trackingNumber: shipment.trackingNumber }];
 

@@ -1,9 +1,12 @@
 import { messages } from "../messages";
-import type { Wine } from "./api";
 import { money } from "./format";
 
 /** What a wine costs, and what it cost before the price was cut. */
-export function Price({ of: { price, priceBefore: before } }: { of: Wine }) {
+export function Price({
+  of: { price, priceBefore: before },
+}: {
+  of: { price: number; priceBefore?: number | null };
+}) {
   return (
     <p class="price">
       {money(price)}

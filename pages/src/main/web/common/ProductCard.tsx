@@ -1,19 +1,19 @@
-import { messages } from "../messages";
-import type { SaleEvent, Wine } from "./api";
-import { number, time, weekday } from "./format";
-import { Bottle, titleOf } from "./pictures";
-import { termsOf } from "./wineTexts";
+import type { Wine } from "./api";
+import { Availability } from "./Availability";
+import { Bottle } from "./pictures";
+import { termsOf, titleOf } from "./wineTexts";
 import { Price } from "./Price";
+import type { Sales } from "./sales";
 
 /** With this number of bottles or fewer, the number is shown. */
 const FEW = 12;
 
-type Props = { wine: Wine; release: SaleEvent | undefined; Heading: "h2" | "h3" };
+type Props = { wine: Wine; Heading: "h2" | "h3" } & Sales;
 
-/** A wine in a list. If it is sold in a sale event, the card shows only the time. */
-export function ProductCard({ wine, release, Heading }: Props) {
-  const isUpcoming = wine.available === 0 && release?.status === "SCHEDULED";
-  const state = isUpcoming
+/** A wine in a list. If it is sold in a sale, the card leads to that sale and shows its price. */
+export function ProductCard({ wine, release, share, Heading }: Props) {
+  const sale = share ?? (wine.available === 0 ? release : undefined);
+  const state = sale
     ? "upcoming"
     : wine.available === 0
       ? "sold-out"
@@ -24,35 +24,14 @@ export function ProductCard({ wine, release, Heading }: Props) {
   return (
     <li class={`product-card ${state}`}>
       <Bottle of={wine} />
-      <p class="stock">{isUpcoming ? <Start of={release} /> : <Stock of={wine} />}</p>
+      <Availability of={wine} release={release} share={share} />
       <Heading class="name">
-        <a href={isUpcoming ? `/events/${release.id}` : `/products/${wine.id}`}>{titleOf(wine)}</a>
+        <a href={release && sale === release ? `/events/${release.id}` : `/products/${wine.id}`}>
+          {titleOf(wine)}
+        </a>
       </Heading>
-      <p class="soft">
-        {country}, {region.split(", ").at(-1)}
-      </p>
-      <Price of={wine} />
+      <p class="soft">{region ? `${country}, ${region.split(", ").at(-1)}` : country}</p>
+      <Price of={sale?.price ? { price: sale.price } : wine} />
     </li>
   );
 }
-
-const Start = ({ of }: { of: SaleEvent }) => (
-  <>
-    <b>
-      {weekday(of.startsAt)} {time(of.startsAt)}
-    </b>{" "}
-    {messages.shelf.onSale}
-  </>
-);
-
-const Stock = ({ of }: { of: Wine }) =>
-  of.available > 0 ? (
-    <>
-      <b>{number(of.available)}</b> {messages.left}
-    </>
-  ) : (
-    <>
-      <b>{of.forSale === false ? messages.shelf.offSale : messages.shelf.soldOut}</b>{" "}
-      {of.waiting > 0 && messages.shelf.waiting(of.waiting)}
-    </>
-  );

@@ -30,11 +30,12 @@ export function SearchForm({ label, hint, first, Words = PlainField, children }:
 
   const q = query.get("q") ?? "";
   useEffect(() => {
-    // While the customer types, the field is newer than the address.
+    // While the customer types, the field is more up to date than the URL, so it is left alone.
     if (document.activeElement !== words.current) words.current!.value = q;
   }, [q]);
 
-  // A pending change must not return to this page after it was left.
+  // Cancels a pending search when the page is left. Otherwise the search would navigate back to
+  // this page.
   useEffect(() => () => clearTimeout(timer.current), []);
 
   const search = (form: HTMLFormElement) => {

@@ -6,7 +6,7 @@ const COUNTRIES = new Intl.DisplayNames(language, { type: "region" });
 
 export const countryName = (code: string) => COUNTRIES.of(code) ?? code;
 
-/** In one line. It names the country only if that is not the shop's. */
+/** Formats an address as one line. The country is named only if it is not the shop's own. */
 export const placeIn = ({ line1, line2, postalCode, country }: Address) =>
   [line1, line2, postalCode, country !== shop.country && countryName(country)]
     .filter(Boolean)

@@ -4,18 +4,33 @@ import type { components } from "./schemas";
 
 export type Api = components["schemas"];
 
-/** `T`, with narrower types for fields of which the document says less than `docs/http-api.md`. */
+/**
+ * `T` with narrower types for some fields, where `docs/http-api.md` promises more than the OpenAPI
+ * document says.
+ */
 export type Narrowed<T, Fields extends { [K in keyof Fields]: T[K & keyof T] }> = T & Fields;
 
-/** `T` as an earlier version may have stored it in the browser: without the fields `Added`. */
+/**
+ * `T` as an earlier version of the pages may have stored it in the browser, without the fields
+ * `Added`.
+ */
 export type Stored<T, Added extends keyof T> = Omit<T, Added> & Partial<Pick<T, Added>>;
 
 export type PageOf<T> = { content: T[]; page: Api["Page"] };
 
-/** Baskets keep wines. */
+/** The basket stores wines in the browser, so a wine may lack the fields that were added later. */
 export type Wine = Stored<
   Api["Product"],
-  "bottleMl" | "packSize" | "nonVintage" | "forSale" | "localized"
+  | "bottleMl"
+  | "packSize"
+  | "nonVintage"
+  | "forSale"
+  | "localized"
+  | "title"
+  | "titleKo"
+  | "photos"
+  | "pairings"
+  | "scores"
 >;
 export type WineType = Wine["type"];
 
@@ -40,6 +55,7 @@ export type IdentificationWindow = Api["IdentificationWindow"];
 export type PaymentSession = Api["PaymentSession"];
 export type Refund = Api["RefundView"];
 export type RefundState = Refund["state"];
+export type Quote = Api["Quote"];
 export type Withdrawal = Api["Withdrawal"];
 export type Withdrawals = Api["Withdrawals"];
 
@@ -68,7 +84,7 @@ export type Entry = Narrowed<
   | { outcome: "IN_LOTTERY"; drawAt: string }
 >;
 
-/** The counts of a sale event's start. Counts of 0 are absent in the series. */
+/** The counts from the start of a release. The series leaves out counts that are 0. */
 export type Statistics = Narrowed<
   Api["StatisticsView"],
   Record<"requests" | "admitted" | "paid", number>

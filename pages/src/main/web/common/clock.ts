@@ -1,6 +1,9 @@
 /** The server's time, independent of this machine's clock. */
 
-/** Limits of server time minus local time, in milliseconds. Each answer narrows them. */
+/**
+ * The lower and upper bound of the server's time minus the local time, in milliseconds. Each
+ * response narrows the range.
+ */
 let offsetMin = -Infinity;
 let offsetMax = Infinity;
 
@@ -8,12 +11,17 @@ export function now(): number {
   return Date.now() + (Number.isFinite(offsetMin) ? (offsetMin + offsetMax) / 2 : 0);
 }
 
-/** @param serverTime of a moment between `sent` and `received`, in milliseconds */
+/**
+ * Narrows the offset with the time in a response.
+ *
+ * @param serverTime the server's time at some moment between `sent` and `received`, in milliseconds
+ */
 export function observe(serverTime: number, sent: number, received: number) {
   const min = serverTime - received;
   const max = serverTime + 1 - sent;
   if (min > offsetMax || max < offsetMin) {
-    // One of the two clocks has changed.
+    // The new bounds contradict the old ones, so one of the two clocks was adjusted. The estimate
+    // starts again.
     [offsetMin, offsetMax] = [min, max];
   } else {
     offsetMin = Math.max(offsetMin, min);

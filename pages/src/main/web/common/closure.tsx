@@ -10,13 +10,15 @@ const PACE = 60_000;
 /** The shop's present or next holidays. */
 export const holidays = createStore<Api["ClosureView"] | undefined>(undefined);
 
-/** Loads [holidays], once for a document. */
+/** Loads [holidays] once for each document. */
 export function useHolidays() {
   const { data } = useLoaded<Api["ClosureView"]>("/api/closure", (it) => it.closure && PACE, true);
   useEffect(() => holidays.set(data), [data]);
 }
 
-/** Until when the shop is closed, and why. Nothing while it is open. */
+/**
+ * Tells customers until when the shop is closed, and why. Renders nothing while the shop is open.
+ */
 export function ClosedNotice() {
   const { closed, closure } = holidays.use() ?? {};
   if (!closed || !closure) return null;

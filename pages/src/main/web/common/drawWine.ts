@@ -57,7 +57,10 @@ const GROUND = 440;
 
 /* The bottle */
 
-/** y of the top, of where the neck ends and where the body begins; half the width of neck and body. */
+/**
+ * The bottle shapes. Each has the y of its top, of the end of its neck and of the start of its
+ * body, and half the widths of neck and body.
+ */
 const SHAPES = {
   bordeaux: { top: 26, neck: 122, shoulder: 172, slim: 12, half: 56, curve: [0.55, 0.85] },
   burgundy: { top: 30, neck: 112, shoulder: 246, slim: 12, half: 60, curve: [0.5, 0.62] },
@@ -80,7 +83,7 @@ const GLASS = {
 const SLOPING =
   "Burgundy|Beaujolais|Rhône|Loire|Oregon|Otago|Piedmont|Etna|Margaret|Casablanca|Santa|Bandol";
 
-/** The bottle of a wine by "TYPE Country region"; the first match counts. */
+/** Chooses a wine's bottle by matching "TYPE Country region". The first match wins. */
 const BOTTLES: [which: RegExp, shape: keyof typeof SHAPES, glasses: (keyof typeof GLASS)[]][] = [
   [/^SPARKLING/, "champagne", ["green", "green", "black"]],
   [/^FORTIFIED.*Jerez/, "port", ["green", "amber"]],
@@ -111,7 +114,10 @@ function bottleOf({ type, country, region }: DrawnWine, random: Random) {
 function glass(bottle: ReturnType<typeof bottleOf>) {
   const { shape, top, neck, shoulder, slim, half, curve, glass, capsule } = bottle;
   const drop = shoulder - neck;
-  /** The right side from top to ground, or mirrored the left one from ground to top. */
+  /**
+   * Draws the right side of the bottle from top to bottom or, mirrored, the left side from bottom
+   * to top.
+   */
   const side = (sign: number) => {
     const x = (d: number) => round(CENTRE + sign * d);
     const [upper, lower] = [round(neck + drop * curve[0]), round(shoulder - drop * curve[1])];
@@ -122,9 +128,9 @@ function glass(bottle: ReturnType<typeof bottleOf>) {
   const foil = shape === "champagne" ? neck + 34 : top + (shape === "port" ? 40 : 62);
   const widening = shape === "champagne" ? 4.5 : 0;
   return (
-    // the rim is lit, so that dark glass is seen on a dark page
+    // The outline is light, so that dark glass is visible on a dark page.
     `<path fill="${glass}" stroke="#fff" stroke-opacity=".3" d="M${CENTRE - slim} ${top}H${CENTRE + slim}${side(1)}${side(-1)}"/>` +
-    // light from the left, on neck and body
+    // The highlights on neck and body come from a light on the left.
     `<path fill="none" stroke="#fff" stroke-linecap="round" stroke-opacity=".2" stroke-width="4" d="M${CENTRE - half + 9} ${shoulder + 4}V${GROUND - 14}"/>` +
     `<path fill="${capsule}" d="M${CENTRE - slim - 1} ${top}q0-6 6-6h${2 * slim - 10}q6 0 6 6V${foil}q${-slim - 1} ${3 + widening} ${-2 * slim - 2} 0z"/>` +
     `<path fill="none" stroke="#fff" stroke-opacity=".22" stroke-width="2.5" d="M${CENTRE - slim + 4} ${top + 2}V${foil - 3}"/>` +
@@ -145,8 +151,10 @@ const OCHRE = { paper: "#d19a3c", ink: "#2b2014", second: "#6d2417" };
 const BLUSH = { paper: "#f6e6de", ink: "#4a2a2a", second: "#b5604c" };
 const MOSS = { paper: "#3c5140", ink: "#f4efdf", second: "#d9b768" };
 
-/** The labels of wines by "Country region"; the first match counts. Each has a style, a height,
- * colours and a picture. */
+/**
+ * Chooses a wine's label by matching "Country region". The first match wins. Each label has a
+ * style, a height, colours and a picture.
+ */
 const STYLES: [where: RegExp, ...styles: Style[]][] = [
   [/Port$|Madeira/, [stencil, 150, [NIGHT]]],
   [
@@ -294,7 +302,7 @@ function stencil({ x, y, width, height }: Label, wine: DrawnWine) {
   );
 }
 
-/* Pictures on labels, drawn into { x, y, width, height } */
+/* The pictures on labels. Each is drawn into the box { x, y, width, height }. */
 
 function chateau({ x, y, width, height, ink }: Label, _: DrawnWine, random: Random) {
   const base = y + height;
@@ -392,7 +400,7 @@ function sun({ y, height, second, ink }: Label, _: DrawnWine, random: Random) {
   );
 }
 
-/* Small tools */
+/* Helper functions */
 
 const LEADING = 1.14;
 const SERIF = "Georgia,'Noto Serif KR','Noto Serif CJK KR',serif";
@@ -400,7 +408,7 @@ const SERIF = "Georgia,'Noto Serif KR','Noto Serif CJK KR',serif";
 function sheet({ x, y, width, height, paper }: Label) {
   return (
     `<path fill="${paper}" d="M${x} ${y}h${width}v${height}h${-width}z"/>` +
-    // the label turns away from us at its sides
+    // The sides of the label are shaded, because it curves around the bottle.
     `<path fill="#000" fill-opacity=".08" d="M${x} ${y}h4v${height}h-4zM${x + width - 7} ${y}h7v${height}h-7z"/>`
   );
 }
@@ -409,7 +417,7 @@ function line(d: string, colour: string, width: number, opacity = 1) {
   return `<path fill="none" stroke="${colour}" stroke-width="${width}" stroke-opacity="${opacity}" d="${d}"/>`;
 }
 
-/** Sets lines one under the other, their middle at that height. */
+/** Draws lines of text below each other, centred vertically on the given height. */
 function text(
   { lines, size, spacing, high }: ReturnType<typeof fit>,
   middle: number,
@@ -423,7 +431,10 @@ function text(
   return `<text font-family="${SERIF}" font-size="${round(size)}"${spacing ? ` letter-spacing="${spacing}"` : ""} text-anchor="middle" fill="${colour}">${rows.join("")}</text>`;
 }
 
-/** Breaks words into lines, in the largest size that fits width and height. What does not fit in the smallest is cut. */
+/**
+ * Breaks words into lines, in the largest font size that fits the box. Text that does not fit even
+ * in the smallest size is cut off.
+ */
 function fit(
   words: string,
   width: number,
@@ -460,7 +471,7 @@ const WIDTHS: [letters: RegExp, width: number][] = [
   [/^/, 0.57],
 ];
 
-/** [fit] asks for the same letters thousands of times. */
+/** Caches the widths, because [fit] asks for the same letters thousands of times. */
 const known: Record<string, number> = {};
 
 function widthOf(words: string, spacing: number) {

@@ -4,13 +4,15 @@ import { shop } from "./shop";
 
 /** The shop's settings. Times are in its zone, wherever the customer is. */
 export const settings = document.documentElement.dataset;
-const timeZone = settings["zone"] ?? "Asia/Seoul";
-// Browsers have decimals of their own for some currencies, such as none for forint.
+const timeZone = shop.zone;
+// The number of decimals comes from the shop, because browsers use their own for some currencies,
+// such as none for the forint.
 const { currency, currencyDigits: digits } = shop;
 const locale = { ko: "ko", en: "en-GB" }[language];
 
 const dates = (options: Intl.DateTimeFormatOptions) => {
-  // Creating one takes a phone some milliseconds, and most pages need none.
+  // The format is created on first use, because that takes a phone several milliseconds and most
+  // pages need none.
   let format: Intl.DateTimeFormat | undefined;
   return (at: string | number) => {
     format ??= new Intl.DateTimeFormat(locale, { timeZone, hourCycle: "h23", ...options });
@@ -27,14 +29,12 @@ const inCurrency = new Intl.NumberFormat(locale, {
 });
 /** Amounts are whole numbers of the currency's smallest unit, such as won or cents. */
 export const isInWon = currency === "KRW";
-export const smallestUnit = isInWon
-  ? { ko: "원", en: "won" }[language]
-  : `${currency}${digits > 0 ? ` / ${10 ** digits}` : ""}`;
+export const won = { ko: "원", en: "won" }[language];
 export const money = (amount: number) =>
   isInWon
-    ? `${number(amount)}${language === "ko" ? "" : " "}${smallestUnit}`
+    ? `${number(amount)}${language === "ko" ? "" : " "}${won}`
     : inCurrency.format(amount / 10 ** digits);
-/** Beside other amounts, without the currency. */
+/** Formats an amount without its currency, for use beside other amounts. */
 export const amount = (of: number) =>
   (of / 10 ** digits).toLocaleString(locale, { minimumFractionDigits: digits });
 
@@ -60,12 +60,14 @@ export const milliseconds = dates({
 export const longDay = dates({ weekday: "long", month: "long", day: "numeric" });
 /** 4 December */
 export const day = dates({ month: "long", day: "numeric" });
+/** 4 December 2026 */
+export const date = dates({ year: "numeric", month: "long", day: "numeric" });
 /** Fri */
 export const weekday = dates({ weekday: "short" });
 /** Compares days in a format that is the same in all languages. */
 export const isSameDay = (a: string | number, b: string | number) => longDay(a) === longDay(b);
 
-/** 14:09, and on another day than today Friday 4 December 14:09 */
+/** Formats a time of today as "14:09", and any other as "Friday 4 December 14:09". */
 export const deadline = (at: string) =>
   isSameDay(at, now()) ? time(at) : `${longDay(at)} ${time(at)}`;
 
@@ -86,7 +88,7 @@ export function duration(seconds: number) {
   });
 }
 
-/** Of a duration as the API writes it, such as PT1H30M. */
+/** Returns the seconds of an ISO 8601 duration from the API, such as PT1H30M. */
 export function secondsOf(iso: string) {
   const part = (unit: string) => Number(iso.match(`(\\d+)${unit}`)?.[1] ?? 0);
   return part("H") * 3_600 + part("M") * 60 + part("S");
@@ -99,11 +101,11 @@ export const ordinalEnding = (place: number) =>
   language === "ko" ? "번째" : endings[ordinals.select(place)]!;
 export const ordinal = (place: number) => number(place) + ordinalEnding(place);
 
-/** A time as the shop's zone has it, for a form. */
+/** Formats an instant in the shop's time zone, as a `datetime-local` field expects it. */
 const typedOf = (at: string | number) =>
   new Date(at).toLocaleString("sv", { timeZone }).replace(" ", "T");
 
-/** The same to the minute. */
+/** Like [typedOf], but without the seconds. */
 export const minuteOf = (at: string) => typedOf(at).slice(0, 16);
 
 /** The instant of a time that was typed into a form, in the shop's time zone. */

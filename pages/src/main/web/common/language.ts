@@ -10,5 +10,5 @@ export const language: Language = (
 
 document.documentElement.lang = language;
 
-/** Takes effect when the next page is loaded. */
+/** Chooses the language. The choice takes effect when the next page is loaded. */
 export const speak = (next: Language) => localStorage.setItem("language", next);

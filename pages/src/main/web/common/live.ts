@@ -22,16 +22,23 @@ type Frame =
   | { type: "watching"; now: number }
   | { type: "resync" };
 
-/** Called without a change if any may have been missed. */
+/** Is called with each change. It is called without one if changes may have been missed. */
 type Listener = (change?: Change) => void;
 
-/** Gets each new state of an answer, or nothing when the page has to ask for it again. */
+/**
+ * `take` receives each new state of the resource at `path`. It is called without a body when pushes
+ * have stopped and the page has to poll again.
+ */
 type Watcher = { path: string; take: (body?: unknown) => void };
 
 const RETRY_MAX = 10_000;
 
-/** After this time the connection is taken to be dead, and the entry is sent as a request. */
-const ANSWER_TIMEOUT = 20_000;
+/**
+ * If an entry has no answer after this many milliseconds, the connection counts as dead and the
+ * entry is sent as an HTTP request. A shop that is only slow must have answered by then, because
+ * the requests of a whole crowd would make it slower still.
+ */
+const ANSWER_TIMEOUT = 40_000;
 
 const listeners = new Set<Listener>();
 const watchers = new Set<Watcher>();
@@ -43,14 +50,20 @@ let watchTimer = 0;
 let watchSent = 0;
 let lastId = 0;
 
-/** The last state of each order that was pushed on this connection, which may be before the answer
- * that names it. An order that the connection has placed is in it from the start, without a state. */
+/**
+ * The last pushed state of each order on this connection. A push may arrive before the response
+ * that names its order. An order that was placed over this connection is in the map from the start,
+ * without a state.
+ */
 export const pushedOrders = new Map<string, Order | undefined>();
 
 export const isConnected = () => socket?.readyState === WebSocket.OPEN;
 
-/** Connects the page, and calls back for each change, and at intervals while there is no connection.
- * Hidden pages do not connect, and visitors who are not logged in only if they watch something. */
+/**
+ * Opens the WebSocket and calls the listener for each change, or at intervals while there is no
+ * connection. Hidden pages do not connect. Visitors who are not logged in connect only if they
+ * watch a resource.
+ */
 export function useChanges(listener: Listener) {
   const latest = useRef(listener);
   latest.current = listener;
@@ -65,8 +78,11 @@ export function useChanges(listener: Listener) {
   }, []);
 }
 
-/** Has the gateway push an answer of the API while the page is connected.
- * @returns a function that ends this */
+/**
+ * Asks the gateway to push a resource of the API while the page is connected.
+ *
+ * @returns a function that stops watching
+ */
 export function watch(watcher: Watcher) {
   watchers.add(watcher);
   sendWatched();
@@ -76,7 +92,9 @@ export function watch(watcher: Watcher) {
   };
 }
 
-/** A moment later, so that the watchers of one page share a frame. */
+/**
+ * Sends the watched paths after a short delay, so that all watchers of a page go into one frame.
+ */
 function sendWatched() {
   clearTimeout(watchTimer);
   watchTimer = setTimeout(() => {
@@ -85,8 +103,11 @@ function sendWatched() {
   });
 }
 
-/** Sends an entry or a claim on the connection.
- * @returns undefined if there is no connection, or it is lost before the answer */
+/**
+ * Sends an entry to a release, or the claim of a coupon, over the WebSocket.
+ *
+ * @returns undefined if there is no connection, or if it is lost before the answer arrives
+ */
 export function enter(request: object) {
   return new Promise<Answer | undefined>((resolve) => {
     if (!isConnected()) return resolve(undefined);
@@ -115,7 +136,8 @@ function receive(frame: Frame) {
       return observe(frame.now, watchSent, Date.now());
     case "resync":
       pushedOrders.clear();
-      // All pages get this frame at once.
+      // All open pages get this frame at the same moment, so each waits a random time before it
+      // reloads its data.
       return setTimeout(tell, (Math.random() * RETRY_MAX) / 2);
     default:
       if (frame.order) pushedOrders.set(frame.id, frame.order);
@@ -124,7 +146,8 @@ function receive(frame: Frame) {
 }
 
 async function connect() {
-  // Without an answer the connection is refused, and tried again.
+  // If the token cannot be refreshed, the gateway refuses the connection, and the usual retry
+  // follows.
   await refreshIfExpired().catch(() => {});
   const isMember = isLoggedIn();
   if (socket || document.hidden || !listeners.size || !(isMember || watchers.size)) return;
@@ -160,7 +183,10 @@ function disconnect() {
   watchers.forEach(({ take }) => take());
 }
 
-/** Changes may have been missed, and the browser may not have noticed that a connection broke. */
+/**
+ * Replaces the connection, because changes may have been missed and the browser does not always
+ * notice that a connection has broken.
+ */
 function reconnect() {
   disconnect();
   if (document.hidden) return;
@@ -170,5 +196,6 @@ function reconnect() {
 
 document.addEventListener("visibilitychange", reconnect);
 addEventListener("online", reconnect);
-// Another window has logged in or out, and the connection has the earlier login.
+// When another window logs in or out, this connection still has the earlier login and must be
+// replaced.
 addEventListener("storage", ({ key }) => key === "member" && reconnect());

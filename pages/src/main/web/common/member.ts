@@ -2,6 +2,7 @@ import type { Api, Stored } from "./api";
 import { isLanguageChosen, speak } from "./language";
 import { go, inShop, load } from "./router";
 import { call, get, isLoggedIn } from "./session";
+import { shop } from "./shop";
 import { createStore } from "./store";
 
 export type Member = Stored<Api["Profile"], "role" | "emailConfirmed" | "adult">;
@@ -42,11 +43,12 @@ export async function logIn(credentials: Credentials, then: string | null) {
   await enter(then);
 }
 
-/** Goes on after a login. */
+/** Opens the page that the member wanted before the login. */
 export async function enter(then: string | null) {
   const member = await get<Member>("/api/users/me");
   remember(member);
-  if (!isLanguageChosen()) speak(member.locale);
+  // The first administrator did not choose the account's language, so a new shop keeps the browser's.
+  if (shop.open && !isLanguageChosen()) speak(member.locale);
   load(inShop(then));
 }
 

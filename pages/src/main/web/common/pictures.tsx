@@ -3,7 +3,7 @@ import { messages } from "../messages";
 import type { Wine } from "./api";
 import { drawWine } from "./drawWine";
 import { volume } from "./format";
-import { nameOf } from "./wineTexts";
+import { titleOf } from "./wineTexts";
 
 type Size = Pick<Wine, "bottleMl" | "packSize">;
 
@@ -13,19 +13,10 @@ const USUAL_ML = 750;
 export const sizeOf = ({ bottleMl = USUAL_ML, packSize = 1 }: Size) =>
   packSize > 1 ? `${packSize} × ${volume(bottleMl)}` : volume(bottleMl);
 
-export const withVintage = (name: string, vintage: number | null | undefined) =>
-  vintage && !name.includes(String(vintage)) ? `${name} ${vintage}` : name;
-
-/** The wine's name with its year, and its size unless it is the usual bottle. */
-export function titleOf(wine: Pick<Wine, "name" | "nameKo" | "vintage"> & Size) {
-  const { vintage, ...size } = wine;
-  const title = withVintage(nameOf(wine), vintage);
-  const isUsual = (size.bottleMl ?? USUAL_ML) === USUAL_ML && (size.packSize ?? 1) === 1;
-  return isUsual ? title : `${title}, ${sizeOf(size)}`;
-}
-
-/** The merchant's photo, in the size of the drawing that it replaces. A drawing has no text
- * alternative: the text beside it says the same. */
+/**
+ * Returns the merchant's photo, in the size of the drawing that it replaces. A drawing has no text
+ * alternative, because the text beside it says the same.
+ */
 function pictureOf(wine: Wine, view?: "label") {
   const drawn = drawWine({ ...wine, ...wine.localized?.en }, view);
   if (!wine.photo) return { alt: "", loading: "lazy", ...drawn } as const;

@@ -3,11 +3,16 @@ import { Away, call, failureOf, Refused, type Problem } from "./session";
 
 const ATTEMPTS = 4;
 
-/** A customer who has approved a payment waits longer: all winners of a release pay at once. */
+/**
+ * A payment that the customer has approved is retried more often, because all winners of a release
+ * pay at the same time.
+ */
 const PAYMENT_ATTEMPTS = 10;
 
-/** Sends a request that must have one effect, even if it is clicked, repeated or reloaded. Until
- * there is an answer, the same request uses the same idempotency key. */
+/**
+ * Sends a request that must take effect only once, even after a second click, a retry or a reload.
+ * The same request keeps its idempotency key until it gets an answer.
+ */
 export const postOnce = <T>(path: string, body: unknown, headers: Record<string, string> = {}) =>
   once(path, body, (key) => post<T>(path, body, key, headers));
 
@@ -21,7 +26,8 @@ export const payOnce = (path: string, body: unknown) =>
 export const enterOnce = <T>(path: string, body: object, ticket?: string) =>
   once(path, body, async (key) => {
     const answer = await enter({ path, ...body, key, ticket });
-    // The connection has the token with which it was opened. A request gets a newer one if it helps.
+    // The WebSocket keeps the token with which it was opened. An HTTP request can refresh the
+    // token, so 401 and 403 are tried again that way.
     if (!answer || answer.status === 401 || answer.status === 403) {
       return post<T>(path, body, key, ticket ? { "Queue-Ticket": ticket } : {});
     }
@@ -45,7 +51,7 @@ async function once<T>(
   localStorage.setItem(name, JSON.stringify([content, key]));
   try {
     const answer = await repeatWhileAway(() => send(key), attempts);
-    // The same request asks for the result of a lottery.
+    // The key is kept during a lottery, because repeating the request with it fetches the result.
     if ((answer as { outcome?: string } | undefined)?.outcome !== "IN_LOTTERY")
       localStorage.removeItem(name);
     return answer;

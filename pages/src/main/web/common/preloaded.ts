@@ -1,14 +1,17 @@
 import { observe } from "./clock";
 
-/** The gateway writes the answers that a crowded page needs into its document. A document that comes
- * from the browser's history may be hours old. */
+/**
+ * The gateway embeds the API responses that a busy page needs in its HTML document. They are
+ * ignored if the document comes from the browser's history, where it may be hours old.
+ */
 const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 const element = visit?.type === "back_forward" ? null : document.getElementById("answers");
 const page = location.pathname;
 
 let answers: Record<string, unknown> = JSON.parse(element?.textContent ?? "{}");
 
-// The gateway names the second in which it wrote the document.
+// The document carries the second in which the gateway wrote it, which gives a first estimate of
+// the server's time.
 if (element) {
   const middle = Number(element.dataset["second"]) * 1000 + 500;
   observe(middle, Date.now() - performance.now() - 500, Date.now() + 500);

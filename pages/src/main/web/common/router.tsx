@@ -8,7 +8,7 @@ export type Route = [path: string, Page: ComponentType<any>];
 
 export const url = createStore(new URL(location.href));
 
-/** Whether [load] has begun. */
+/** Whether [load] has started to leave this document. */
 let isLeaving = false;
 
 /** Follows links without loading the document again. Without the Navigation API, the browser loads
@@ -58,14 +58,19 @@ export function go(to: string, history: "push" | "replace" = "push") {
   else location.replace(to);
 }
 
-/** Where to go next, as a link has named it: never to another site. */
+/**
+ * Returns the address that a link asks to go to next, or "/" if that address belongs to another
+ * site.
+ */
 export function inShop(then: string | null) {
   const { href } = new URL(then ?? "/", location.origin);
   return href.startsWith(`${location.origin}/`) ? href : "/";
 }
 
-/** Loads the document from the server: after a login or logout nothing may be left of the member
- * before. */
+/**
+ * Loads a new document from the server, so that no data of the previous member survives a login or
+ * logout.
+ */
 export function load(to: string) {
   isLeaving = true;
   location.replace(to);

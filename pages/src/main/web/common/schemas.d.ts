@@ -4,9 +4,35 @@ export interface components {
         Acceptance: {
             token: string;
         };
+        Account: {
+            consenting: boolean;
+            email: string;
+            groups: string[];
+            id: string;
+            name: string;
+            note?: string;
+            unclaimed: boolean;
+        };
+        AccountClaim: {
+            advertising?: boolean;
+            locale?: "ko" | "en";
+            name: string;
+            password: string;
+            token: string;
+        };
+        AccountToClaim: {
+            advertising: boolean;
+            email: string;
+            name: string;
+        };
         AccountToLink: {
             email: string;
             password: string;
+        };
+        Acknowledgement: {
+            at: string;
+            by: string;
+            reason: string;
         };
         Action: {
             action: "REDRIVE" | "DISCARD";
@@ -35,6 +61,20 @@ export interface components {
             searchIn?: string;
             withoutPostalCode: string[];
         };
+        AdvertisingChoice: {
+            agreed: boolean;
+            decidedAt: string;
+            source: "SIGN_UP" | "ACCOUNT" | "LINK" | "STAFF" | "IMPORT";
+        };
+        AdvertisingWish: {
+            agreed: boolean;
+        };
+        AgeForm: {
+            adultCheck: "OFF" | "ORDER" | "ACCESS";
+        };
+        AgeRule: {
+            adultCheck: "OFF" | "ORDER" | "ACCESS";
+        };
         AllocationTotals: {
             customers: number;
             free: number;
@@ -50,6 +90,7 @@ export interface components {
             endsAt: string;
             id: string;
             leftover: components["schemas"]["Leftover"];
+            message?: string;
             name: string;
             price?: number;
             productId: string;
@@ -57,6 +98,48 @@ export interface components {
             startsAt: string;
             status: "ALLOTTING" | "SHORT" | "SCHEDULED" | "OPEN" | "GRANTING" | "KEPT" | "RETURNING" | "CLOSED";
             totals?: components["schemas"]["AllocationTotals"];
+        };
+        AnnouncementDraft: {
+            eventId?: string;
+            groupId?: string;
+            message: components["schemas"]["AnnouncementMessage"];
+            productIds?: string[];
+            subject: components["schemas"]["AnnouncementSubject"];
+        };
+        AnnouncementEstimate: {
+            lastAt: string;
+            late: boolean;
+            leftOut: number;
+            opensAt?: string;
+            perSecond: number;
+            recipients: number;
+            seconds: number;
+        };
+        AnnouncementMessage: {
+            en?: string;
+            ko?: string;
+        };
+        AnnouncementSending: {
+            sendAt?: string;
+        };
+        AnnouncementSubject: {
+            en?: string;
+            ko?: string;
+        };
+        AnnouncementView: {
+            changedBy: string;
+            eventId?: string;
+            groupId?: string;
+            id: string;
+            message: components["schemas"]["AnnouncementMessage"];
+            productIds?: string[];
+            recipients: number;
+            sendAt?: string;
+            sent: number;
+            status: "DRAFT" | "SCHEDULED" | "SENDING" | "SENT" | "STOPPED";
+            stopReason?: "STAFF" | "NOTHING_TO_ANNOUNCE";
+            subject: components["schemas"]["AnnouncementSubject"];
+            waiting: number;
         };
         Attempt: {
             at: string;
@@ -77,6 +160,13 @@ export interface components {
         Bottles: {
             productId: string;
             quantity: number;
+        };
+        Box: {
+            apart: components["schemas"]["OrderView"][];
+            together: components["schemas"]["OrderView"][];
+        };
+        BoxChoice: {
+            orderId: string;
         };
         CallOffView: {
             cancelled: number;
@@ -116,9 +206,10 @@ export interface components {
             to?: string;
         };
         ChangedProduct: {
-            abv: number;
+            abv: number | null;
             advertised: boolean;
             available: number;
+            barcode: string | null;
             bottleMl: number;
             country: string;
             description: string | null;
@@ -133,13 +224,20 @@ export interface components {
             nonVintage: boolean;
             openOrders?: string[];
             packSize: number;
+            pairings: string[];
             photo: string | null;
+            photos: string[];
             price: number;
             priceBefore: number | null;
             producer: string;
             producerKo: string | null;
             region: string;
+            scores: components["schemas"]["Score"][];
             sku: string | null;
+            tastingNote: string | null;
+            tastingNoteKo: string | null;
+            title: string;
+            titleKo: string;
             type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage: number | null;
             waiting: number;
@@ -148,6 +246,7 @@ export interface components {
             detail: string;
             holds: boolean;
             name: string;
+            offenders?: components["schemas"]["Offenders"];
         };
         CheckedList: {
             rows: components["schemas"]["CheckedRow"][];
@@ -160,10 +259,41 @@ export interface components {
             quantity?: number;
             row: number;
         };
+        Checklist: {
+            gaps: ("SELLER" | "SHOP_NAME" | "REGION" | "FULFILMENT" | "TERMS" | "PRIVACY" | "AGE_CHECK" | "TRIAL_ORDER")[];
+            missingParticulars: string[];
+            settings: components["schemas"]["ShopSettings"];
+            trialOrder?: components["schemas"]["TrialOrder"];
+        };
+        Choice: {
+            en: string;
+            ko: string;
+            wines: number;
+        };
+        Choices: {
+            content: components["schemas"]["Choice"][];
+            total: number;
+        };
+        ChosenRepair: {
+            name: string;
+            service: string;
+            version: string;
+        };
+        ClaimLinkRequest: {
+            customerId?: string;
+            email?: string;
+        };
         ClaimResponse: {
             couponCode?: string;
             outcome: "ASSIGNED" | "WAITING";
             position?: number;
+        };
+        ClaimToken: {
+            token: string;
+        };
+        ClockOffset: {
+            aheadMillis: number;
+            server: string;
         };
         CloseCampaign: {
             reason: string;
@@ -185,8 +315,19 @@ export interface components {
         Code: {
             code: string;
         };
+        Conditions: {
+            deliveryCost: number;
+            deliveryFreeFrom?: number;
+            vatPercent?: number;
+            withdrawalDays: number;
+        };
         Confirmation: {
             token: string;
+        };
+        Contact: {
+            email: string;
+            locale: string;
+            name: string;
         };
         Correction: {
             quantity: number;
@@ -212,6 +353,53 @@ export interface components {
             position?: number;
             validUntil: string;
         };
+        CustomerGroup: {
+            consenting: number;
+            id: string;
+            members: number;
+            name: string;
+        };
+        CustomerLimits: {
+            bottlesMax: number;
+            lapsedOrdersMax: number;
+            pause: string;
+            reservedUnitsMax: number;
+        };
+        CustomerNote: {
+            note: string;
+        };
+        CustomerRecord: {
+            advertising: components["schemas"]["AdvertisingChoice"][];
+            groups: string[];
+            importedAt?: string;
+            note?: string;
+        };
+        CustomerRemark: {
+            count: number;
+            leftOut: boolean;
+            remark: "NO_ADDRESS" | "REPEATED" | "LEFT" | "NOT_CONFIRMED" | "SAME_MAILBOX" | "UNUSABLE_NAME" | "CONSENT_WITHOUT_DATE" | "UNREADABLE_DATE" | "DECIDED_SINCE" | "OLD_CONSENT" | "GROUP_LEFT_OUT" | "NOTE_LEFT_OUT";
+            rows: components["schemas"]["NamedRow"][];
+        };
+        CustomerSales: {
+            customerId: string;
+            email?: string;
+            figures: components["schemas"]["SalesFigures"];
+            name?: string;
+        };
+        DatabaseState: {
+            differingClocks: components["schemas"]["ClockOffset"][];
+            rewind?: components["schemas"]["Rewind"];
+            service: string;
+        };
+        Databases: {
+            databases: components["schemas"]["DatabaseState"][];
+            unavailable: string[];
+        };
+        DaySales: {
+            day: string;
+            figures: components["schemas"]["SalesFigures"];
+            startsAt: string;
+        };
         DeadLetterPage: {
             content: components["schemas"]["DeadLetterView"][];
             page: components["schemas"]["Page"];
@@ -235,10 +423,31 @@ export interface components {
         Decision: {
             status: "OPEN" | "LOST" | "CLOSED";
         };
+        DeliveryForm: {
+            cost: number;
+            countries: string[];
+            freeFrom?: number;
+            offered: boolean;
+        };
         DeliveryNotice: {
             deliveryId: string;
             productId: string;
             quantity: number;
+        };
+        DeliveryOffer: {
+            cost: number;
+            countries: string[];
+            freeFrom?: number;
+            offered: boolean;
+        };
+        DirectoryEntry: {
+            consenting: boolean;
+            email: string;
+            groups: string[];
+            id: string;
+            name: string;
+            note?: string;
+            unclaimed: boolean;
         };
         Discard: {
             reason: string;
@@ -252,6 +461,50 @@ export interface components {
             address: components["schemas"]["Address"];
             id: string;
             note?: string;
+        };
+        EditAgeForm: {
+            basedOn: number;
+            value: components["schemas"]["AgeForm"];
+        };
+        EditDeliveryForm: {
+            basedOn: number;
+            value: components["schemas"]["DeliveryForm"];
+        };
+        EditLegalTextForm: {
+            basedOn: number;
+            value: components["schemas"]["LegalTextForm"];
+        };
+        EditLimitsForm: {
+            basedOn: number;
+            value: components["schemas"]["LimitsForm"];
+        };
+        EditLookForm: {
+            basedOn: number;
+            value: components["schemas"]["LookForm"];
+        };
+        EditMerchantForm: {
+            basedOn: number;
+            value: components["schemas"]["MerchantForm"];
+        };
+        EditOpeningForm: {
+            basedOn: number;
+            value: components["schemas"]["OpeningForm"];
+        };
+        EditPickupForm: {
+            basedOn: number;
+            value: components["schemas"]["PickupForm"];
+        };
+        EditRegionForm: {
+            basedOn: number;
+            value: components["schemas"]["RegionForm"];
+        };
+        EditTimesToPayForm: {
+            basedOn: number;
+            value: components["schemas"]["TimesToPayForm"];
+        };
+        EditVatForm: {
+            basedOn: number;
+            value: components["schemas"]["VatForm"];
         };
         Enrolment: {
             qrCode: string;
@@ -271,6 +524,7 @@ export interface components {
         EventChange: {
             arrivalsPerSecond?: number | null;
             endsAt?: string;
+            message?: string | null;
             name?: string;
             paymentWindow?: string | null;
             perCustomer?: number;
@@ -308,6 +562,46 @@ export interface components {
             waiting: number;
             waitingLine: boolean;
         };
+        ExampleRow: {
+            changes: components["schemas"]["ChangedCell"][];
+            row: number;
+            wine: {
+                [key: string]: string;
+            };
+        };
+        FileColumn: {
+            examples: string[];
+            number: number;
+            title: string;
+        };
+        FileField: {
+            column?: number;
+            name: string;
+            required: boolean;
+        };
+        FilePreview: {
+            columns: components["schemas"]["FileColumn"][];
+            fields: components["schemas"]["FileField"][];
+            remembered: boolean;
+            rows: number;
+            titleRow: number;
+            topRows: components["schemas"]["FileRow"][];
+        };
+        FileRow: {
+            number: number;
+            text: string;
+        };
+        Finding: {
+            acknowledgement?: components["schemas"]["Acknowledgement"];
+            detail: string;
+            foundAt: string;
+            id: string;
+            repair?: components["schemas"]["RepairRun"];
+            resolvedAt?: string;
+            rule: string;
+            status: "OPEN" | "ACKNOWLEDGED" | "RESOLVED";
+            subject: string;
+        };
         Findings: {
             checks: components["schemas"]["Check"][];
             ranAt?: string;
@@ -343,6 +637,18 @@ export interface components {
             storeId?: string;
             type: "PICKUP" | "DELIVERY";
         };
+        GroupChange: {
+            add?: string[];
+            remove?: string[];
+        };
+        GroupMember: {
+            email: string;
+            id: string;
+            name: string;
+        };
+        GroupName: {
+            name: string;
+        };
         HandOver: {
             code: string;
             identityChecked: boolean;
@@ -364,17 +670,52 @@ export interface components {
                 [key: string]: string;
             };
         };
+        ImportJob: {
+            changed: number;
+            created: number;
+            endedAt?: string;
+            id: string;
+            leftOut: number;
+            startedAt: string;
+            status: "RUNNING" | "DONE" | "CANCELLED";
+            unchanged: number;
+            waiting: number;
+        };
+        ImportPreview: {
+            changed: number;
+            created: number;
+            examples: components["schemas"]["ExampleRow"][];
+            leftOut: number;
+            remarked: components["schemas"]["RemarkedRow"][];
+            unchanged: number;
+        };
+        ImportRemark: {
+            code: "MISSING" | "INVALID" | "OTHER_CURRENCY" | "LOST_LETTERS" | "UNKNOWN_ID" | "DUPLICATE" | "AMBIGUOUS" | "OTHER_WINE" | "WINE_IN_USE" | "CHANGED_MEANWHILE" | "UNLIKELY" | "IGNORED" | "UNKNOWN_COUNTRY" | "NO_PRODUCER" | "NEW_NUMBER" | "STOCK_KEPT" | "EXTRA_CELLS";
+            fault: boolean;
+            field: string;
+            message: string;
+            value: string;
+        };
         Imported: {
             changed: number;
+            columnsLeftOut: string[];
             created: number;
             rows: components["schemas"]["ImportedRow"][];
             unchanged: number;
+            warnings: components["schemas"]["InvalidCell"][];
+        };
+        ImportedCustomers: {
+            added: number;
+            consents: number;
+            remarks: components["schemas"]["CustomerRemark"][];
+            unchanged: number;
+            updated: number;
         };
         ImportedParcel: {
             order: string;
             orderId?: string;
             orderStatus?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
-            result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED";
+            result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "NUMBER_IN_USE" | "BOX_NOT_PACKED" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED" | "CONTENTS_CHANGED";
             row: number;
             trackingNumber: string;
         };
@@ -382,12 +723,19 @@ export interface components {
             changes?: components["schemas"]["ChangedCell"][];
             id?: string;
             name: string;
+            producer: string;
             row: number;
             vintage?: number;
         };
         ImportedShipments: {
+            columnsLeftOut: string[];
             rows: components["schemas"]["ImportedParcel"][];
             shipped: number;
+        };
+        InvalidCell: {
+            field: string;
+            message: string;
+            row: number;
         };
         Invitation: {
             email: string;
@@ -403,13 +751,32 @@ export interface components {
             releaseId?: string;
             to: "SALE" | "RELEASE" | "STAFF";
         };
+        LegalText: {
+            earlierVersions: string[];
+            text: components["schemas"]["Translations"];
+            version: string;
+        };
+        LegalTextForm: {
+            en: string;
+            ko: string;
+        };
         LegalTextView: {
             text: components["schemas"]["Translations"];
             version: string;
             versions: string[];
         };
+        LegalTexts: {
+            privacy?: components["schemas"]["LegalText"];
+            terms?: components["schemas"]["LegalText"];
+        };
         Lift: {
             reason: string;
+        };
+        LimitsForm: {
+            bottlesMax: number;
+            lapsedOrdersMax: number;
+            pause: string;
+            reservedUnitsMax: number;
         };
         Line: {
             productId: string;
@@ -420,19 +787,27 @@ export interface components {
             amount: number;
             discount: number;
             name?: string;
+            nameKo?: string;
+            packSize?: number;
             productId: string;
             quantity: number;
             shownPrice?: number;
             unitPrice: number;
         };
         Listed: {
+            acknowledged: boolean;
             amount: number;
             foundAt: string;
             id: string;
             kind: "UNKNOWN_HERE" | "MONEY_MISSING" | "MONEY_RETURNED" | "MONEY_LEFT" | "AMOUNT_DIFFERS" | "CURRENCY_DIFFERS";
             providerAmount: number;
+            providerReference?: string;
             providerStatus: "NONE" | "AUTHORIZED" | "CAPTURED" | "RETURNED";
             status?: "AUTHORIZING" | "FAILED" | "AUTHORIZED" | "CAPTURING" | "CAPTURED" | "RETURNING" | "RETURNED";
+        };
+        ListedCustomer: {
+            account: components["schemas"]["Account"];
+            spending: components["schemas"]["Spending"];
         };
         ListedShare: {
             customerId: string;
@@ -488,9 +863,28 @@ export interface components {
             name: string;
             nameKo: string;
         };
+        Look: {
+            accent?: string;
+            intro?: components["schemas"]["Translations"];
+            logo?: string;
+            name: string;
+            picture?: string;
+        };
+        LookForm: {
+            accent?: string;
+            intro?: components["schemas"]["ShortText"];
+            logo?: string;
+            name: string;
+            picture?: string;
+        };
         Lookup: {
             emails?: string[];
             ids?: string[];
+        };
+        MailPreview: {
+            html: string;
+            subject: string;
+            text: string;
         };
         MailSummary: {
             attempts: number;
@@ -505,8 +899,35 @@ export interface components {
             status: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_LEFT";
             subject?: string;
         };
+        MailTest: {
+            bounced: boolean;
+            last?: components["schemas"]["MailSummary"];
+            provider: "NONE" | "SIMULATOR" | "SES" | "SMTP";
+        };
         MailText: {
             text: string;
+        };
+        MatchingMembers: {
+            ids: string[];
+            total: number;
+        };
+        Merchant: {
+            address?: string;
+            businessNumber?: string;
+            email?: string;
+            mailOrderNumber?: string;
+            name?: string;
+            phone?: string;
+            representative?: string;
+        };
+        MerchantForm: {
+            address?: string;
+            businessNumber?: string;
+            email?: string;
+            mailOrderNumber?: string;
+            name?: string;
+            phone?: string;
+            representative?: string;
         };
         Message: unknown;
         MessageView: {
@@ -522,6 +943,11 @@ export interface components {
             outOfStock: number;
             paid: number;
         };
+        MissingTerm: {
+            kind: "COUNTRY" | "REGION" | "GRAPE" | "FOOD" | "CRITIC";
+            name: string;
+            wines: number;
+        };
         MovementView: {
             at: string;
             id: number;
@@ -530,10 +956,19 @@ export interface components {
             reason?: string;
             reference: string;
         };
+        NamedRow: {
+            email: string;
+            row: number;
+        };
         Names: {
             country: string;
+            critics: string[];
             grapes: string[];
+            pairings: string[];
             region: string;
+        };
+        NewAcknowledgement: {
+            reason: string;
         };
         NewAddress: {
             country?: string;
@@ -543,12 +978,19 @@ export interface components {
             postalCode?: string;
             recipient: string;
         };
+        NewAnnouncementTest: {
+            address: string;
+            language: "KO" | "EN";
+        };
         NewCallOff: {
             message: string;
         };
         NewClosure: {
             from?: string;
             message: components["schemas"]["ClosureMessage"];
+            until: string;
+        };
+        NewDeadline: {
             until: string;
         };
         NewEntry: {
@@ -559,6 +1001,7 @@ export interface components {
             endsAt: string;
             kind?: "RELEASE" | "ALLOCATION";
             leftover?: components["schemas"]["Leftover"];
+            message?: string;
             name: string;
             paymentWindow?: string;
             perCustomer?: number;
@@ -588,37 +1031,53 @@ export interface components {
             whenOutOfStock?: "CANCEL" | "RESERVE";
         };
         NewProduct: {
-            abv: number;
+            abv?: number;
             adManagerEmail?: string;
             advertised?: boolean;
+            barcode?: string;
             bottleMl?: number;
             country: string;
             description?: string;
             descriptionKo?: string;
-            grapes: string[];
+            forSale?: boolean;
+            grapes?: string[];
             initialStock: number;
             lwin?: string;
             name: string;
             nameKo?: string;
             nonVintage?: boolean;
             packSize?: number;
+            pairings?: string[];
             price: number;
             producer: string;
             producerKo?: string;
-            region: string;
+            region?: string;
             reorderPoint?: number;
             reorderQuantity?: number;
+            scores?: components["schemas"]["Score"][];
             sku?: string;
             stockManagerEmail?: string;
+            tastingNote?: string;
+            tastingNoteKo?: string;
             type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage?: number;
         };
+        NewQuote: {
+            besideWithdrawals?: boolean;
+            lines: components["schemas"]["RequestedLine"][];
+        };
         NewRefund: {
             amount?: number;
+            besideWithdrawals?: boolean;
+            forDelivery?: boolean;
+            forProductId?: string;
             lines?: components["schemas"]["RequestedLine"][];
             message?: string;
             reason: string;
             restock: boolean;
+        };
+        NewReplacement: {
+            lines: components["schemas"]["RequestedLine"][];
         };
         NewShare: {
             email: string;
@@ -627,10 +1086,29 @@ export interface components {
         NewShipment: {
             carrier: string;
             moreTrackingNumbers?: string[];
+            refuseUsedNumbers?: boolean;
             trackingNumber: string;
+        };
+        NewTerm: {
+            en: string;
+            kind: "COUNTRY" | "REGION" | "GRAPE" | "FOOD" | "CRITIC";
+            ko: string;
+            others?: string[];
+            under?: string;
+        };
+        NewTestMail: {
+            address: string;
+            language: "KO" | "EN";
+        };
+        NewUnpaidLimit: {
+            bottlesMax: number;
         };
         NewWish: {
             quantity: number;
+        };
+        NewWriteOff: {
+            quantity: number;
+            reason: string;
         };
         Note: {
             reason?: string;
@@ -644,11 +1122,26 @@ export interface components {
             respondBy?: string;
             status: "OPEN" | "LOST" | "CLOSED";
         };
+        Offenders: {
+            named: string[];
+            total: number;
+        };
         Offered: {
             delivery: boolean;
             deliveryCost: number;
             deliveryFreeFrom?: number;
             pickup: boolean;
+        };
+        OfferedRepair: {
+            name: string;
+            service: string;
+            steps: components["schemas"]["RepairStep"][];
+            title: components["schemas"]["LocalizedText"];
+            version: string;
+        };
+        OfferedRepairs: {
+            repairs: components["schemas"]["OfferedRepair"][];
+            unavailable: string[];
         };
         OfferedShare: {
             declined: boolean;
@@ -660,17 +1153,27 @@ export interface components {
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             stuck: number;
         };
+        Opening: {
+            open: boolean;
+        };
+        OpeningForm: {
+            open: boolean;
+        };
         OrderView: {
             addressChangedAt?: string;
+            boxId?: string;
             cancellationMessage?: string;
             cancellationNote?: string;
+            conditions?: components["schemas"]["Conditions"];
+            contentsChangedAt?: string;
             couponCode?: string;
+            couponLapsed?: boolean;
             customerId?: string;
             deliveryCost: number;
             discount: number;
             eventId?: string;
             fulfilment?: components["schemas"]["Fulfilment"];
-            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW";
+            hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "IN_DOUBT";
             id: string;
             lines: components["schemas"]["LineView"][];
             packedAt?: string;
@@ -682,6 +1185,7 @@ export interface components {
             position?: number;
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED";
             refunded?: boolean;
+            replaces?: string;
             shipment?: components["schemas"]["Shipment"];
             status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subtotal: number;
@@ -696,6 +1200,7 @@ export interface components {
             eventId: string;
             given: number;
             granted: number;
+            message?: string;
             name: string;
             orders: components["schemas"]["ShareOrder"][];
             price: number;
@@ -715,6 +1220,14 @@ export interface components {
             validFrom?: string;
             validUntil: string;
         };
+        OwnTerm: {
+            en: string;
+            id: string;
+            kind: "COUNTRY" | "REGION" | "GRAPE" | "FOOD" | "CRITIC";
+            ko: string;
+            others: string[];
+            under?: string;
+        };
         OwnWish: {
             granted?: number;
             orderId?: string;
@@ -730,12 +1243,20 @@ export interface components {
             content: components["schemas"]["AllocationView"][];
             page: components["schemas"]["Page"];
         };
+        PageOfAnnouncementView: {
+            content: components["schemas"]["AnnouncementView"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfCampaign: {
             content: components["schemas"]["Campaign"][];
             page: components["schemas"]["Page"];
         };
         PageOfEventView: {
             content: components["schemas"]["EventView"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfFinding: {
+            content: components["schemas"]["Finding"][];
             page: components["schemas"]["Page"];
         };
         PageOfHolder: {
@@ -746,12 +1267,20 @@ export interface components {
             content: components["schemas"]["Listed"][];
             page: components["schemas"]["Page"];
         };
+        PageOfListedCustomer: {
+            content: components["schemas"]["ListedCustomer"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfLoggedAction: {
             content: components["schemas"]["LoggedAction"][];
             page: components["schemas"]["Page"];
         };
         PageOfMailSummary: {
             content: components["schemas"]["MailSummary"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfMissingTerm: {
+            content: components["schemas"]["MissingTerm"][];
             page: components["schemas"]["Page"];
         };
         PageOfMovementView: {
@@ -768,6 +1297,10 @@ export interface components {
         };
         PageOfOwnCoupon: {
             content: components["schemas"]["OwnCoupon"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfOwnTerm: {
+            content: components["schemas"]["OwnTerm"][];
             page: components["schemas"]["Page"];
         };
         PageOfPastEntry: {
@@ -788,6 +1321,10 @@ export interface components {
         };
         PageOfSagaView: {
             content: components["schemas"]["SagaView"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfSettingsChange: {
+            content: components["schemas"]["SettingsChange"][];
             page: components["schemas"]["Page"];
         };
         PageOfStaffMember: {
@@ -863,6 +1400,24 @@ export interface components {
             direction: "FORWARD" | "COMPENSATE";
             step: string;
         };
+        PickupForm: {
+            collectWithin: string;
+            offered: boolean;
+            stores: components["schemas"]["StoreForm"][];
+        };
+        PickupOffer: {
+            collectWithin: string;
+            offered: boolean;
+            stores: components["schemas"]["PickupStore"][];
+        };
+        PickupStore: {
+            address: components["schemas"]["Translations"];
+            closed: boolean;
+            hours: components["schemas"]["Translations"];
+            id: string;
+            licence: string;
+            name: components["schemas"]["Translations"];
+        };
         PickupView: {
             collectBy: string;
             collectedAt?: string;
@@ -915,9 +1470,10 @@ export interface components {
             type?: string;
         };
         Product: {
-            abv: number;
+            abv: number | null;
             advertised: boolean;
             available: number;
+            barcode: string | null;
             bottleMl: number;
             country: string;
             description: string | null;
@@ -931,21 +1487,29 @@ export interface components {
             nameKo: string | null;
             nonVintage: boolean;
             packSize: number;
+            pairings: string[];
             photo: string | null;
+            photos: string[];
             price: number;
             priceBefore: number | null;
             producer: string;
             producerKo: string | null;
             region: string;
+            scores: components["schemas"]["Score"][];
             sku: string | null;
+            tastingNote: string | null;
+            tastingNoteKo: string | null;
+            title: string;
+            titleKo: string;
             type: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage: number | null;
             waiting: number;
         };
         ProductChange: {
-            abv?: number;
+            abv?: number | null;
             adManagerEmail?: string | null;
             advertised?: boolean;
+            barcode?: string | null;
             bottleMl?: number;
             country?: string;
             description?: string | null;
@@ -957,28 +1521,36 @@ export interface components {
             nameKo?: string | null;
             nonVintage?: boolean;
             packSize?: number;
+            pairings?: string[];
             price?: number;
+            priceBefore?: number | null;
             producer?: string;
             producerKo?: string | null;
-            region?: string;
+            region?: string | null;
             reorderPoint?: number | null;
             reorderQuantity?: number | null;
+            scores?: components["schemas"]["Score"][];
             sku?: string | null;
             stockManagerEmail?: string | null;
+            tastingNote?: string | null;
+            tastingNoteKo?: string | null;
             type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
             vintage?: number | null;
         };
         Profile: {
             adult: boolean;
+            advertisingConsentAt?: string;
             createdAt: string;
             email: string;
             emailConfirmed: boolean;
             grade: "STANDARD" | "VIP";
+            groups?: string[];
             id: string;
             locale: "ko" | "en";
             name: string;
             passwordless?: boolean;
             role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ADMIN";
+            unclaimed?: boolean;
         };
         ProviderCode: {
             code: string;
@@ -998,9 +1570,27 @@ export interface components {
             url: string;
         };
         ProviderSignUp: {
+            advertising?: boolean;
             email: string;
             locale: "ko" | "en";
             name: string;
+        };
+        ProviderStatus: {
+            detail?: string;
+            provider: string;
+            state: "WORKS" | "NOT_SET_UP" | "KEY_REFUSED" | "NO_ANSWER";
+        };
+        Quote: {
+            deliveryCostAdded: number;
+            discountLost: number;
+            refund: number;
+            shortfall: number;
+            total: number;
+        };
+        RaisedLimit: {
+            bottlesMax: number;
+            setAt: string;
+            setBy: string;
         };
         Reason: {
             message?: string;
@@ -1048,6 +1638,29 @@ export interface components {
             state: "REQUESTED" | "ACCEPTED" | "HELD" | "FAILED" | "REFUNDED" | "SETTLED" | "CHARGED_BACK";
             status: "PENDING" | "REFUNDED";
         };
+        RegionForm: {
+            country: string;
+            currency: string;
+            withdrawalDays: number;
+            zone: string;
+        };
+        RemarkedRow: {
+            remarks: components["schemas"]["ImportRemark"][];
+            row: number;
+            wine: string;
+        };
+        RemindedRelease: {
+            eventId: string;
+        };
+        RepairRun: {
+            at: string;
+            by: string;
+            name: string;
+        };
+        RepairStep: {
+            amount?: number;
+            text: components["schemas"]["LocalizedText"];
+        };
         Replenishment: {
             attempts: number;
             createdAt: string;
@@ -1057,6 +1670,16 @@ export interface components {
             quantity: number;
             status: "OPEN" | "ORDERED" | "FULFILLED" | "FAILED";
             updatedAt: string;
+        };
+        ReportCounts: {
+            customers: number;
+            sales: number;
+            wines: number;
+        };
+        ReportedSale: {
+            allocation: boolean;
+            eventId: string;
+            name: string;
         };
         RequestedLine: {
             productId: string;
@@ -1084,6 +1707,14 @@ export interface components {
             quantity: number;
             status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
         };
+        Rewind: {
+            id: string;
+            lostAfter: string;
+            noticedAt: string;
+        };
+        RewindResolution: {
+            reason: string;
+        };
         RoleChange: {
             at: string;
             changedBy: string;
@@ -1103,6 +1734,7 @@ export interface components {
         SagaLine: {
             left?: number;
             name?: string;
+            nameKo?: string;
             productId: string;
             quantity: number;
         };
@@ -1129,15 +1761,68 @@ export interface components {
             updatedAt: string;
             version: number;
         };
+        SaleEarnings: {
+            figures: components["schemas"]["SalesFigures"];
+            sale: components["schemas"]["ReportedSale"];
+        };
         Sales: {
             orders: number;
             paid: number;
             returned: number;
         };
+        SalesFigures: {
+            bottles: number;
+            discounts: number;
+            gross: number;
+            net: number;
+            orders: number;
+            paid: number;
+            returned: number;
+            units: number;
+            vat: number;
+        };
+        SalesReport: {
+            counts: components["schemas"]["ReportCounts"];
+            customers: components["schemas"]["CustomerSales"][];
+            days: components["schemas"]["DaySales"][];
+            delivery: components["schemas"]["SalesFigures"];
+            from?: string;
+            other: components["schemas"]["SalesFigures"];
+            outsideSales: components["schemas"]["SalesFigures"];
+            sale?: components["schemas"]["ReportedSale"];
+            sales: components["schemas"]["SaleEarnings"][];
+            total: components["schemas"]["SalesFigures"];
+            until?: string;
+            wines: components["schemas"]["WineSales"][];
+        };
+        Score: {
+            critic: string;
+            outOf?: number;
+            points: number;
+        };
         Second: {
             at: string;
         } & {
             [key: string]: number;
+        };
+        SettingsChange: {
+            after: {
+                [key: string]: unknown;
+            };
+            at: string;
+            before?: {
+                [key: string]: unknown;
+            };
+            changedBy: string;
+            changedByName: string;
+            section: "OPENING" | "LOOK" | "MERCHANT" | "REGION" | "TERMS" | "PRIVACY" | "DELIVERY" | "PICKUP" | "VAT" | "TIMES_TO_PAY" | "LIMITS" | "AGE";
+            version: number;
+        };
+        SettingsView: {
+            countries: string[];
+            lastChanges: components["schemas"]["SettingsChange"][];
+            regionFixed: boolean;
+            settings: components["schemas"]["ShopSettings"];
         };
         Settlement: {
             settlement: string;
@@ -1152,25 +1837,60 @@ export interface components {
             parcels: components["schemas"]["Parcel"][];
             trackingNumber: string;
         };
+        ShopRegion: {
+            country: string;
+            currency: string;
+            withdrawalDays: number;
+            zone: string;
+        };
+        ShopSettings: {
+            age: components["schemas"]["AgeRule"];
+            delivery: components["schemas"]["DeliveryOffer"];
+            limits: components["schemas"]["CustomerLimits"];
+            look: components["schemas"]["Look"];
+            merchant: components["schemas"]["Merchant"];
+            opening: components["schemas"]["Opening"];
+            pickup: components["schemas"]["PickupOffer"];
+            region: components["schemas"]["ShopRegion"];
+            texts: components["schemas"]["LegalTexts"];
+            timesToPay: components["schemas"]["TimesToPay"];
+            vat: components["schemas"]["Vat"];
+            version: number;
+        };
         ShopView: {
+            accent?: string;
             address?: string;
             businessNumber?: string;
+            colours?: {
+                [key: string]: string;
+            };
             country?: string;
             currency?: string;
             currencyDigits?: number;
             email?: string;
+            intro?: components["schemas"]["Translations"];
+            logo?: string;
             mailOrderNumber?: string;
             name?: string;
+            open?: boolean;
             phone?: string;
+            picture?: string;
             privacy?: string;
             representative?: string;
+            shopName?: string;
             terms?: string;
             trial?: boolean;
             withdrawalDays?: number;
+            zone?: string;
+        };
+        ShortText: {
+            en: string;
+            ko: string;
         };
         Shortage: {
             available: number;
             name?: string;
+            nameKo?: string;
             productId: string;
             requested: number;
         };
@@ -1184,11 +1904,20 @@ export interface components {
             withdrawn: number;
         };
         SignUp: {
+            advertising?: boolean;
             email: string;
             locale?: "ko" | "en";
             name: string;
             password: string;
             proof?: string;
+        };
+        SkuLookup: {
+            ids: string[];
+        };
+        Spending: {
+            lastOrderAt?: string;
+            orders: number;
+            spent: number;
         };
         StaffMember: {
             email: string;
@@ -1225,10 +1954,19 @@ export interface components {
         };
         Store: {
             address: components["schemas"]["LocalizedText"];
+            closed: boolean;
             hours: components["schemas"]["LocalizedText"];
             id: string;
             licence: string;
             name: components["schemas"]["LocalizedText"];
+        };
+        StoreForm: {
+            address: components["schemas"]["ShortText"];
+            closed: boolean;
+            hours: components["schemas"]["ShortText"];
+            id: string;
+            licence: string;
+            name: components["schemas"]["ShortText"];
         };
         SubscribedProduct: {
             productId: string;
@@ -1264,11 +2002,14 @@ export interface components {
         };
         Terms: {
             countries: components["schemas"]["Term"][];
+            critics: components["schemas"]["Term"][];
+            foods: components["schemas"]["Term"][];
             grapes: components["schemas"]["Term"][];
             regions: components["schemas"]["Term"][];
         };
         Tier: {
             grade?: "STANDARD" | "VIP";
+            groupId?: string;
             opensAt: string;
             perCustomer?: number;
             quantity?: number;
@@ -1281,6 +2022,14 @@ export interface components {
             outcome: "DONE" | "WAITING" | "REFUSED" | "ENDED";
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED";
             step: string;
+        };
+        TimesToPay: {
+            paymentWindow: string;
+            reservationWindow: string;
+        };
+        TimesToPayForm: {
+            paymentWindow: string;
+            reservationWindow: string;
         };
         Today: {
             day: string;
@@ -1298,14 +2047,46 @@ export interface components {
             en: string;
             ko: string;
         };
+        TrialOrder: {
+            id: string;
+            paymentFailed: boolean;
+            status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+        };
         Unlink: {
             password: string;
+        };
+        UnpaidLimit: {
+            raised?: components["schemas"]["RaisedLimit"];
+            shopBottlesMax: number;
         };
         UpdateProfile: {
             currentPassword?: string;
             locale?: "ko" | "en";
             name?: string;
             password?: string;
+        };
+        UploadedPicture: {
+            name: string;
+        };
+        Vat: {
+            percent?: number;
+        };
+        VatForm: {
+            percent: number;
+        };
+        WantedEntries: {
+            ids: string[];
+        };
+        WineSales: {
+            figures: components["schemas"]["SalesFigures"];
+            name: string;
+            nameKo: string;
+            productId: string;
+            sku?: string;
+        };
+        WineSku: {
+            id: string;
+            sku: string;
         };
         Wish: {
             customerId: string;
@@ -1317,17 +2098,25 @@ export interface components {
             wishedAt: string;
         };
         Withdrawal: {
+            deduction: number;
             id: string;
             name: string;
             orderId: string;
             productId: string;
             quantity: number;
+            refundedInAdvance: boolean;
             requestedAt: string;
             settledAt?: string;
             status: "REQUESTED" | "REFUNDED" | "ENDED";
         };
         WithdrawalReceipt: {
+            deduction?: number;
+            message?: string;
+            quantity?: number;
             restock: boolean;
+        };
+        WithdrawalRefusal: {
+            message: string;
         };
         Withdrawals: {
             until?: string;

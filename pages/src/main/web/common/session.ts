@@ -1,18 +1,24 @@
 import type { Api } from "./api";
 import { observe } from "./clock";
 import { createStore } from "./store";
+import { language } from "./language";
 
 /** A problem document (RFC 9457). Use `code` to distinguish problems. */
 export type Problem = Omit<Api["Problem"], "errors"> & {
-  /** `row` is that of a file. */
+  /** `row` is set for errors in an uploaded file. */
   errors?: { row?: number; field: string; message: string }[];
+  /** Why an uploaded file cannot be read at all, and in which row. */
+  fileFault?: string;
+  fileRow?: number;
   orderId?: string;
-  /** Only if the payment provider has said so. */
+  /** True only if the payment provider has confirmed that nothing was charged. */
   noMoneyMoved?: boolean;
-  /** Where the customer has to go first. */
+  /** The page that the customer has to visit first. */
   url?: string;
-  /** To be solved before a sign-up. */
+  /** A proof of work that has to be solved before a sign-up. */
   challenge?: { challenge: string; salt: string; maxnumber: number };
+  /** The address has an imported account that its owner has not claimed. */
+  unclaimed?: boolean;
   /** When the refusal ends. */
   until?: string;
   /** Seconds, from `Retry-After`. */
@@ -49,8 +55,10 @@ function expiry(): number | undefined {
 
 export const isLoggedIn = () => expiry() !== undefined;
 
-/** Gets a new access token with the member's current rights. All tabs share the lock, because a
- * refresh token can be used once. */
+/**
+ * Gets a new access token with the member's current rights. All tabs share one lock, because a
+ * refresh token can be used only once.
+ */
 export async function refresh(seen = expiry()) {
   const refreshOnce = async () => {
     if (seen !== undefined && seen === expiry()) await send("POST", "/api/session/refresh");
@@ -78,8 +86,11 @@ async function send(method: string, path: string, init?: RequestInit): Promise<R
   }
 }
 
-/** Whether a request may succeed with a new access token: the present one has expired, or is older
- * than the confirmation of the address or the age check, perhaps on another device. */
+/**
+ * Whether a request may succeed with a new access token. That is so if the current token has
+ * expired, or was issued before the member confirmed the address or passed the age check, perhaps
+ * on another device.
+ */
 async function isOutdated(response: Response) {
   if (response.status !== 403) return response.status === 401;
   const { code } = await response
@@ -129,7 +140,10 @@ async function callForFile(method: string, path: string, options: Call): Promise
   throw failureOf(problem, Number(response.headers.get("Retry-After")));
 }
 
-/** The error to throw for a problem. It has no code if a proxy has answered instead of the shop. */
+/**
+ * Returns the error to throw for a problem. A problem has no code if a proxy answered instead of
+ * the shop.
+ */
 export function failureOf(problem: Problem, retryAfter?: number) {
   if (problem.code === "SERVICE_UNAVAILABLE" || (problem.status >= 502 && !problem.code)) {
     away.set(true);
@@ -144,6 +158,6 @@ export const get = <T>(path: string) => call<T>("GET", path);
 
 export const getText = (path: string) => callForText("GET", path, {});
 
-/** The bytes as they were sent. As a text they would lose the byte order mark that Excel needs. */
+/** Fetches a file as bytes. Reading it as text would drop the byte order mark that Excel needs. */
 export const getFile = (path: string, type: string) =>
-  callForFile("GET", path, { headers: { Accept: type } });
+  callForFile("GET", path, { headers: { Accept: type, "Accept-Language": language } });

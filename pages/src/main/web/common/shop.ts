@@ -8,19 +8,39 @@ export type Shop = {
   businessNumber?: string;
   mailOrderNumber?: string;
   country: string;
-  /** For how long wine can be given back. */
+  /** The number of days for which wine can be returned. */
   withdrawalDays: number;
   currency: string;
-  /** The decimals of the minor unit, in which all amounts are. */
+  /** The number of decimals of the currency's minor unit. All amounts are in that unit. */
   currencyDigits: number;
-  /** Whether the shop is being tried out, and sends no order. */
+  /** Whether the shop is in trial mode, in which it ships no orders. */
   trial: boolean;
-  /** The version in force. */
+  /** The version of the terms that is in force. */
   terms: string;
   privacy: string;
+  /** What customers call the shop; `name` is the seller's legal name. */
+  shopName: string;
+  /** The path of the logo. */
+  logo?: string;
+  /** The merchant's colour, as `#rrggbb`. */
+  accent?: string;
+  /** The custom properties of `tokens.css` that follow from it, adjusted for contrast. */
+  colours?: Record<string, string>;
+  /** A few lines and the path of a picture for the first page. */
+  intro?: { ko: string; en: string };
+  picture?: string;
+  /** False until the merchant has opened the shop. */
+  open: boolean;
+  /** The time zone in which the pages show times. */
+  zone: string;
 };
 
 export const shop = JSON.parse(document.documentElement.dataset["shop"]!) as Shop;
 
-/** Customers of sellers elsewhere are told nothing about Korean rules. */
+// The Content-Security-Policy forbids styles in the document, but lets a script set them.
+for (const [name, value] of Object.entries(shop.colours ?? {})) {
+  document.documentElement.style.setProperty(name, value);
+}
+
+/** Whether the seller is in Korea. Only then do the pages mention Korean rules. */
 export const isKorean = shop.country === "KR";

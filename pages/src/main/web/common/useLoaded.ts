@@ -14,15 +14,23 @@ export type Loaded<T> = {
 /** The last answers, so that the back button shows its page at once. */
 const answers = new Map<string, unknown>();
 
-/** After a deletion, so that no page begins with what is gone. */
+/**
+ * Empties the cache. Call it after a deletion, so that no page starts by showing what was deleted.
+ */
 export const forgetAnswers = () => answers.clear();
 
 const RETRY = { first: 1000, max: 10_000 };
 
-/** An overloaded gateway refuses requests with this header first (RFC 9218). */
+/**
+ * Marks a request as a poll, which an overloaded gateway refuses before any other request (RFC
+ * 9218).
+ */
 const POLL = { Priority: "u=7" };
 
-/** Refusals that say that the data is gone, or not for this visitor. */
+/**
+ * These statuses mean that the data is gone or that this visitor may not see it, so the request is
+ * not repeated.
+ */
 const FINAL = [401, 403, 404, 410];
 
 /**
@@ -73,7 +81,8 @@ export function useLoaded<T>(
       const pushesBefore = pushes;
       try {
         const data = await call<T>("GET", path, { headers });
-        // What was pushed meanwhile may be newer, and is not pushed again.
+        // A state that was pushed during the request may be newer than the response, and would not
+        // be pushed again. The response is then dropped.
         if (pushes === pushesBefore) take(data);
       } catch (error) {
         if (!(error instanceof Refused || error instanceof Away)) throw error;

@@ -1,14 +1,29 @@
-import type { Wine } from "./api";
+import type { Api, Stored, Wine } from "./api";
 import { language } from "./language";
 
 const inLanguage = <T>(text: T, korean: T | null | undefined) =>
   language === "ko" ? (korean ?? text) : text;
 
 /** The texts of a wine in the reader's language, where the merchant entered it. */
-export const nameOf = (wine: Pick<Wine, "name" | "nameKo">) => inLanguage(wine.name, wine.nameKo);
+const nameOf = (wine: Pick<Wine, "name" | "nameKo">) => inLanguage(wine.name, wine.nameKo);
+/** Producer, name, vintage and size, as product-service writes them. A wine that an earlier version
+ * has put into the basket has only its name. */
+export const titleOf = (wine: Wine) => inLanguage(wine.title, wine.titleKo) ?? nameOf(wine);
+
+/** The title that the wine had when it was ordered. It is empty until the stock is reserved. */
+export const orderedTitleOf = (line: { name?: string; nameKo?: string }) =>
+  inLanguage(line.name, line.nameKo) ?? "";
+
 export const producerOf = (wine: Wine) => inLanguage(wine.producer, wine.producerKo);
 export const descriptionOf = (wine: Wine) =>
   inLanguage(wine.description, wine.descriptionKo) ?? wine.descriptionKo;
 
-/** Country, region and grapes. An instance of the version before does not translate them. */
-export const termsOf = (wine: Wine) => wine.localized?.[language] ?? wine;
+export const tastingNoteOf = (wine: Wine) =>
+  inLanguage(wine.tastingNote, wine.tastingNoteKo) ?? wine.tastingNoteKo;
+
+/**
+ * Returns country, region, grapes, foods and critics in the reader's language. During a rolling update, the
+ * previous version of product-service does not translate them.
+ */
+export const termsOf = (wine: Wine): Stored<Api["Names"], "pairings" | "critics"> =>
+  wine.localized?.[language] ?? wine;

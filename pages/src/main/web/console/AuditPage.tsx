@@ -7,6 +7,7 @@ import { useLoaded } from "../common/useLoaded";
 import type { Check, Findings, PaymentDifference } from "./api";
 import { AuditRule } from "./AuditRule";
 import { Board, Table } from "./Board";
+import { FindingList } from "./FindingList";
 import { OrderLink } from "./order/OrdersPage";
 import { Rows, type Column } from "./Rows";
 import { Runbook } from "./Runbook";
@@ -32,21 +33,37 @@ export function AuditPage() {
   );
   const broken = checks.filter(({ holds }) => !holds).length;
   const title = latest.data ? (broken ? text.broken(broken) : text.allHold) : text.areas.audit;
-  const check = () =>
+  const check = (onlyChanges: boolean) =>
     run(async () => {
-      setOwn(await get<Check[]>("/api/audit"));
+      setOwn(await get<Check[]>(onlyChanges ? "/api/audit?onlyChanges=true" : "/api/audit"));
       await latest.reload();
     });
   return (
     <Board
       title={title}
       aside={
-        <button class="button primary push" type="button" aria-disabled={isBusy} onClick={check}>
-          {isBusy ? text.checking : text.checkNow}
-        </button>
+        <>
+          <button
+            class="button push"
+            type="button"
+            aria-disabled={isBusy}
+            onClick={() => check(true)}
+          >
+            {text.checkChanges}
+          </button>
+          <button
+            class="button primary"
+            type="button"
+            aria-disabled={isBusy}
+            onClick={() => check(false)}
+          >
+            {isBusy ? text.checking : text.checkNow}
+          </button>
+        </>
       }
     >
       <Failure of={problem} />
+      <FindingList checkedAt={latest.data?.ranAt} />
       <Section
         title={text.alwaysHolds}
         aside={latest.data?.ranAt && <span>{text.checkedAt(seconds(latest.data.ranAt))}</span>}

@@ -3,7 +3,10 @@ import rules from "./auditRules.json";
 
 const KOREAN: Record<string, string> = rules;
 
-/** The services name their rules in English. One of a newer version stays so. */
+/**
+ * Translates the name of a rule, which the services give in English. A rule that this page does not
+ * know yet keeps its English name.
+ */
 export function AuditRule({ name }: { name: string }) {
   const korean = language === "ko" && inKorean(name);
   return korean ? <>{korean}</> : <span lang="en">{name}</span>;

@@ -11,7 +11,10 @@ type Props = {
   children?: ComponentChildren;
 };
 
-/** A page of sections. Without any it only says something, such as that there is no such page. */
+/**
+ * A console page that consists of sections. Without sections it shows only its title, for example
+ * "Page not found".
+ */
 export const Board = ({ title, aside, children }: Props) => (
   <Page title={title}>
     <div class="board">
@@ -25,19 +28,19 @@ export const Board = ({ title, aside, children }: Props) => (
   </Page>
 );
 
-/** Figures that scroll by themselves where they are too wide. */
+/** A table that scrolls sideways if it is wider than its section. */
 export const Table = ({ label, children }: { label: string; children: ComponentChildren }) => (
   <div class="scroll" role="group" aria-label={label} tabIndex={0}>
     <table class="table">{children}</table>
   </div>
 );
 
-/** Why an operator does something. */
+/** The field in which staff give the reason for an action. Customers do not see it. */
 export const Reason = () => (
   <Field name="reason" label={text.reason} hint={text.reasonHint} maxLength={500} required />
 );
 
-/** What the customer is told of it. */
+/** The field for a message to the customer about an action. */
 export const CustomerMessage = () => (
   <Field name="message" label={text.forCustomer} hint={text.forCustomerHint} maxLength={500} />
 );

@@ -7,6 +7,10 @@ import { Table } from "./Board";
 
 const HEIGHT = 200;
 
+/** The room for one label of the time axis, and for one character of a value, in pixels. */
+const LABEL_WIDTH = 100;
+const CHARACTER_WIDTH = 7;
+
 type Series = { label: string; values: number[]; colour: 1 | 2 | 3 | 4 | 5 };
 
 type Props = {
@@ -14,10 +18,20 @@ type Props = {
   series: Series[];
   /** Formats a time of the axis. */
   time: (at: number) => string;
+  /** Formats a value. Without it, the values are counts. */
+  format?: (value: number) => string;
+  /** Whether the axis names only the times of bars, as it should if each bar is a day. */
+  labelsBars?: boolean;
 };
 
+/** Returns the times of as many bars as there is room to label. */
+function timesOfBars({ data: [times], width }: uPlot) {
+  const step = Math.ceil((times.length * LABEL_WIDTH) / width);
+  return [...times].filter((_, index) => index % step === Math.floor(step / 2));
+}
+
 /** Stacked bars, and a table with the same numbers. */
-export function Chart({ at, series, time }: Props) {
+export function Chart({ at, series, time, format = number, labelsBars = false }: Props) {
   const box = useRef<HTMLDivElement>(null);
   const legend = useRef<HTMLUListElement>(null);
   const plot = useRef<uPlot>();
@@ -54,8 +68,17 @@ export function Chart({ at, series, time }: Props) {
             grid: { show: false },
             ticks: { ...rule, size: 4 },
             values: (_, splits) => splits.map((split) => time(split * 1000)),
+            ...(labelsBars && { splits: timesOfBars }),
           },
-          { stroke: ink, grid: rule, ticks: { show: false }, side: 1, size: 40 },
+          {
+            stroke: ink,
+            grid: rule,
+            ticks: { show: false },
+            side: 1,
+            values: (_, splits) => splits.map((split) => format(split)),
+            size: (_, values) =>
+              Math.max(40, ...(values ?? []).map((it) => 16 + CHARACTER_WIDTH * it.length)),
+          },
         ],
         // Half a bar of space on both sides.
         scales: {
@@ -65,7 +88,7 @@ export function Chart({ at, series, time }: Props) {
               return [min - half, max + half];
             },
           },
-          y: { range: (_, _min, max) => [0, Math.max(4, max * 1.1)] },
+          y: { range: (_, min, max) => [Math.min(0, min * 1.1), Math.max(4, max * 1.1)] },
         },
         series: [
           {},
@@ -101,7 +124,7 @@ export function Chart({ at, series, time }: Props) {
       <ul class="legend" ref={legend}>
         {series.map(({ label, values, colour }) => (
           <li class={`series-${colour}`}>
-            {label} <b>{number(values.reduce((sum, value) => sum + value, 0))}</b>
+            {label} <b>{format(values.reduce((sum, value) => sum + value, 0))}</b>
           </li>
         ))}
       </ul>
@@ -125,7 +148,7 @@ export function Chart({ at, series, time }: Props) {
                 <tr>
                   <td>{time(Date.parse(it))}</td>
                   {series.map(({ values }) => (
-                    <td class="amount">{number(values[index]!)}</td>
+                    <td class="amount">{format(values[index]!)}</td>
                   ))}
                 </tr>
               ))}

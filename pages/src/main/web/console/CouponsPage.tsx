@@ -1,3 +1,4 @@
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { Campaign } from "../common/api";
 import { Change } from "../common/Change";
 import { ConfirmButton } from "../common/ConfirmButton";
@@ -5,6 +6,7 @@ import { Field } from "../common/Field";
 import { day, instantOf, number, money } from "../common/format";
 import { postOnce } from "../common/postOnce";
 import { call } from "../common/session";
+import { amountOf, MoneyField } from "./MoneyField";
 import { Rows } from "./Rows";
 import { Section } from "./Section";
 import { Amount } from "./stock/WineFields";
@@ -62,32 +64,55 @@ export function CouponsPage() {
           action={async ({ name, type, value, quantity, minimumSubtotal, validUntil }) => {
             await postOnce(PATH, {
               name,
-              discount: { type, value: Number(value) },
+              discount: { type, value: type === "AMOUNT" ? amountOf(value!) : Number(value) },
               quantity: Number(quantity),
-              minimumSubtotal: Number(minimumSubtotal),
+              minimumSubtotal: amountOf(minimumSubtotal!),
               validUntil: instantOf(validUntil!),
             });
           }}
         >
           <Field name="name" label={text.name} required />
-          <fieldset class="row">
-            <legend>{text.discount}</legend>
-            <label class="chip">
-              <input type="radio" name="type" value="AMOUNT" defaultChecked />
-              <span>{text.amountOff}</span>
-            </label>
-            <label class="chip">
-              <input type="radio" name="type" value="PERCENT" />
-              <span>{text.percentOff}</span>
-            </label>
-          </fieldset>
-          <Amount name="value" label={text.value} hint={text.valueHint} isRequired />
+          <DiscountFields />
           <Amount name="quantity" label={text.coupons} isRequired />
-          <Amount name="minimumSubtotal" label={text.minimum} value={0} isRequired />
+          <MoneyField name="minimumSubtotal" label={text.minimum} initial={0} required />
           <Field name="validUntil" type="datetime-local" label={text.until} required />
         </Change>
       </Section>
     </Board>
+  );
+}
+
+/** The kind of discount, and its size in money or in percent. */
+function DiscountFields() {
+  const [isPercent, setPercent] = useState(false);
+  const kinds = useRef<HTMLFieldSetElement>(null);
+  // Emptying the form chooses the first kind again, and fires no change.
+  useEffect(() => kinds.current!.form!.addEventListener("reset", () => setPercent(false)), []);
+  return (
+    <>
+      <fieldset class="row" ref={kinds}>
+        <legend>{text.discount}</legend>
+        <label class="chip">
+          <input
+            type="radio"
+            name="type"
+            value="AMOUNT"
+            defaultChecked
+            onChange={() => setPercent(false)}
+          />
+          <span>{text.amountOff}</span>
+        </label>
+        <label class="chip">
+          <input type="radio" name="type" value="PERCENT" onChange={() => setPercent(true)} />
+          <span>{text.percentOff}</span>
+        </label>
+      </fieldset>
+      {isPercent ? (
+        <Amount name="value" label={`${text.value} (%)`} isRequired />
+      ) : (
+        <MoneyField name="value" label={text.value} required />
+      )}
+    </>
   );
 }
 

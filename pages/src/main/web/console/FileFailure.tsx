@@ -1,19 +1,31 @@
 import { Failure } from "../common/Failure";
 import type { Problem } from "../common/session";
+import { text } from "./text";
 
-/** Why a file or a list was refused, with each wrong cell. */
-export const FileFailure = ({ of: problem }: { of: Problem | undefined }) => (
-  <>
-    <Failure of={problem} />
-    {problem?.errors && (
-      <ul lang="en">
-        {problem.errors.map(({ row, field, message }) => (
-          <li>
-            {row && `${row}, `}
-            {field}: {message}
-          </li>
-        ))}
-      </ul>
-    )}
-  </>
-);
+/** Shows why a file or a list was refused, and lists each invalid cell. */
+export function FileFailure({ of: problem }: { of: Problem | undefined }) {
+  const faults: Record<string, string> = text.files.faults;
+  const fault = faults[problem?.status === 413 ? "TOO_LARGE" : (problem?.fileFault ?? "")];
+  if (fault) {
+    return (
+      <p class="notice danger" role="alert">
+        {fault} {problem?.fileRow && text.files.inRow(problem.fileRow)}
+      </p>
+    );
+  }
+  return (
+    <>
+      <Failure of={problem} />
+      {problem?.errors && (
+        <ul lang="en">
+          {problem.errors.map(({ row, field, message }) => (
+            <li>
+              {row && `${row}, `}
+              {field}: {message}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

@@ -9,12 +9,12 @@ import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
 import { Board } from "./Board";
+import { languageName } from "./languageName";
 import { Section } from "./Section";
 import { text } from "./text";
 
 const PATH = "/api/closure";
 const DAY = 86_400_000;
-const LANGUAGES = new Intl.DisplayNames(language, { type: "language" });
 
 type Closure = Api["Closure"];
 
@@ -96,7 +96,7 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
       {(["ko", "en"] as const).map((it) => (
         <Field
           name={it}
-          label={text.whyClosed(LANGUAGES.of(it)!)}
+          label={text.whyClosed(languageName(it))}
           maxLength={300}
           defaultValue={closure?.message[it]}
           required={it === language}
@@ -118,7 +118,10 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
   );
 }
 
-/** They keep their times, and take no entries meanwhile. */
+/**
+ * Names the releases that fall into the holidays. They keep their times, but take no entries while
+ * the shop is closed.
+ */
 function Releases({ during: { from, until } }: { during: Closure }) {
   const all = useLoaded<PageOf<SaleEvent>>("/api/events?size=100").data?.content ?? [];
   const names = all

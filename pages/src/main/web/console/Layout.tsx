@@ -1,21 +1,20 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import type { FulfilmentTypes } from "../common/api";
 import { holidays, useHolidays } from "../common/closure";
 import { fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
-import { Frame, type MenuEntry } from "../common/Frame";
+import { Frame } from "../common/Frame";
 import { logInFirst, logOut, type Member } from "../common/member";
 import { Page } from "../common/Page";
 import { go } from "../common/router";
 import { isLoggedIn } from "../common/session";
+import { shop } from "../common/shop";
 import { useLoaded } from "../common/useLoaded";
+import { DatabaseNotices } from "./Databases";
+import { Menu } from "./Menu";
 import paths from "./paths.json";
-import { AREAS, has, may, staff } from "./staff";
+import { may, staff } from "./staff";
 import { text } from "./text";
-
-/** Where faults can be tried out: the local mall's only. */
-const faultPanel = document.documentElement.dataset["faultPanel"];
 
 /** The console. Shows each member of staff the parts that their role allows. */
 export function Layout({ children }: { children: ComponentChildren }) {
@@ -25,19 +24,10 @@ export function Layout({ children }: { children: ComponentChildren }) {
   if (data) staff.set(data);
   const isStaff = data?.role !== undefined && data.role !== "CUSTOMER";
   useHolidays();
-  const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
-  const areas = AREAS.filter((area) => may(area) && (area !== "pickup" || offered?.pickup));
-  const menu: MenuEntry[] = areas.map((area) => ({
-    label: text.areas[area],
-    href: paths[area],
-    pages: new RegExp(`^${paths[area]}${area === "overview" ? "$" : ""}`),
-  }));
-  if (faultPanel && has()) menu.push({ label: text.faultPanel, href: faultPanel });
   return (
     <Frame
       home={paths.overview}
-      menuLabel={text.menu}
-      menu={menu}
+      menu={<Menu />}
       end={
         <>
           {isStaff && <Find />}
@@ -47,7 +37,9 @@ export function Layout({ children }: { children: ComponentChildren }) {
         </>
       }
     >
+      {isStaff && !shop.open && <NotOpenYet />}
       {isStaff && <Closed />}
+      {isStaff && may("system") && <DatabaseNotices />}
       {isStaff && children}
       {data && !isStaff && (
         <Page title={text.notStaff} class="message">
@@ -61,6 +53,12 @@ export function Layout({ children }: { children: ComponentChildren }) {
     </Frame>
   );
 }
+
+const NotOpenYet = () => (
+  <p class="notice warning" role="status">
+    {text.opening.notYet} {may("opening") && <a href={paths.opening}>{text.opening.toChecklist}</a>}
+  </p>
+);
 
 function Closed() {
   const { closed, closure } = holidays.use() ?? {};

@@ -107,7 +107,7 @@ export function MailsPage() {
   );
 }
 
-/** The mail's text is asked for when it is opened. */
+/** Loads the mail's text only when staff unfold it. */
 function Content({ mail }: { mail: Mail }) {
   const [isOpen, setOpen] = useState(false);
   const { data } = useLoaded<Api["MailText"]>(isOpen ? `${PATH}/${mail.id}/text` : undefined);

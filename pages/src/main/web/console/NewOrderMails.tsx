@@ -8,7 +8,7 @@ import { text } from "./text";
 
 const PATH = "/api/notifications/new-order-recipients";
 
-/** Which addresses of staff get a mail for each paid order. */
+/** The staff addresses that get a mail for each paid order. */
 export function NewOrderMails() {
   const { data, reload } = useLoaded<Api["Recipients"]>(PATH);
   if (!data) return null;

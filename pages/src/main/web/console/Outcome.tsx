@@ -5,7 +5,7 @@ import { createStore } from "../common/store";
 
 const outcome = createStore<{ path: string; words: string } | undefined>(undefined);
 
-/** Leaves a form for another page, which says what the form did. */
+/** Navigates from a form to another page, and shows a message there about what the form did. */
 export function goWith(path: string, words: string) {
   outcome.set({ path, words });
   announce(words);
@@ -15,7 +15,8 @@ export function goWith(path: string, words: string) {
 export function Outcome() {
   const it = outcome.use();
   const isHere = it?.path === url.use().pathname;
-  // Said once: it is forgotten when its page is left, unless that is for the next one.
+  // The message is shown once. It is cleared when its page is left, unless a newer message has
+  // replaced it.
   useEffect(
     () => () => void (isHere && outcome.get() === it && outcome.set(undefined)),
     [it, isHere],

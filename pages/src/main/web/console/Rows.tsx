@@ -8,6 +8,7 @@ import { useLoaded, type Loaded } from "../common/useLoaded";
 import { Section } from "./Section";
 import { text } from "./text";
 import { Table } from "./Board";
+import { Pagination } from "../common/Pagination";
 
 const PACE = 5_000;
 
@@ -16,7 +17,7 @@ type Update<T> = (row: T) => void;
 
 export type Column<T> = {
   title: string;
-  /** A row is over if it has left the list since it was read. */
+  /** Renders a cell. `isOver` is true if the row has left the list since it was first shown. */
   cell: (row: T, update: Update<T>, isOver: boolean) => ComponentChildren;
   isAmount?: boolean;
 };
@@ -24,9 +25,9 @@ export type Column<T> = {
 type Props<T> = {
   title: string;
   span?: number;
-  /** A list of the API, with pages. */
+  /** The path of a paged list of the API. */
   path: string;
-  /** Its answer, if the caller loads it. */
+  /** The loaded list, if the caller loads it itself. */
   loaded?: Loaded<PageOf<T>>;
   idOf: (row: T) => string;
   columns: Column<T>[];
@@ -34,12 +35,15 @@ type Props<T> = {
   none: string;
   /** Whether the list has pages, with the parameter `page` in the address. */
   isPaged?: boolean;
-  /** Whether it shows the start of a list whose length says nothing. */
+  /** Whether only the top of a longer list is shown. The total number of rows is then left out. */
   isTop?: boolean;
   aside?: ComponentChildren;
 };
 
-/** What the address searches for, as the API takes it. */
+/**
+ * Turns the named parameters of the page's URL into a query for the API, and adds those in
+ * `always`.
+ */
 export function useSearch(names: string[], always: Record<string, string> = {}): URLSearchParams {
   const [query] = useQuery();
   const found = names.map((name) => [name, query.get(name)]).filter(([, value]) => value);
@@ -131,24 +135,8 @@ export function Rows<T>(props: Props<T>) {
         data && rows.length === 0 && <p class="soft">{none}</p>
       )}
       {isPaged && data && data.page.totalPages > 1 && (
-        <Pages number={page} pages={data.page.totalPages} />
+        <Pagination number={page} pages={data.page.totalPages} />
       )}
     </Section>
-  );
-}
-
-function Pages({ number: current, pages }: { number: number; pages: number }) {
-  const [query] = useQuery();
-  const to = (page: number) => {
-    const next = new URLSearchParams(query);
-    next.set("page", String(page));
-    return `?${next}`;
-  };
-  return (
-    <nav class="row" aria-label={text.pages}>
-      {current > 0 && <a href={to(current - 1)}>{text.newer}</a>}
-      <span>{text.pageOf(current + 1, pages)}</span>
-      {current + 1 < pages && <a href={to(current + 1)}>{text.older}</a>}
-    </nav>
   );
 }

@@ -17,7 +17,7 @@ const SECTIONS = new Map(
     }),
 );
 
-/** A known problem has its advice. */
+/** Shows the runbook's advice on a known problem, folded away. */
 export function Runbook({ section }: { section: string }) {
   const [isOpen, setOpen] = useState(false);
   const advice = SECTIONS.get(section);
@@ -34,8 +34,10 @@ export function Runbook({ section }: { section: string }) {
   );
 }
 
-/** Elements, because our pages accept no HTML as text. Links lead to other documents, which the
- * console does not have. */
+/**
+ * Converts Markdown to elements, because the pages' security policy forbids inserting HTML as text.
+ * Links become plain text, because they lead to documents that the console does not have.
+ */
 function elementOf(token: Token): ComponentChildren {
   const children = () => (token as Tokens.Generic).tokens?.map(elementOf) ?? token.raw;
   switch (token.type) {

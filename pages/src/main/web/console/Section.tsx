@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
 
 type Props = {
-  title: string;
+  title: ComponentChildren;
   /** Number of the board's twelve columns. */
   span?: number;
   /** Shown at the end of the heading's line. */

@@ -12,7 +12,10 @@ export function durationOf(milliseconds: number): string {
   return text.minutes(Math.floor(milliseconds / MINUTE));
 }
 
-/** The time since `at`; after an hour, the time of day or the date. */
+/**
+ * Shows the time that has passed since `at`. After an hour it shows the time of day instead, or the
+ * date for another day.
+ */
 export function Since({ at }: { at: string }) {
   const [current, setCurrent] = useState(now);
   const age = current - Date.parse(at);
@@ -23,7 +26,11 @@ export function Since({ at }: { at: string }) {
   }, [age > 60 * MINUTE]);
   return (
     <time dateTime={at} title={seconds(at)}>
-      {age < 60 * MINUTE ? durationOf(age) : isSameDay(at, current) ? time(at) : day(at)}
+      {age < 60 * MINUTE
+        ? durationOf(Math.max(age, 1000))
+        : isSameDay(at, current)
+          ? time(at)
+          : day(at)}
     </time>
   );
 }

@@ -14,7 +14,7 @@ import { Board } from "./Board";
 const PATH = "/api/staff";
 const ROLES = ["CELLAR", "SUPPORT", "ADMIN"] as const;
 
-/** Who works here, as what, and who has changed it. */
+/** Lists the staff with their roles, and the history of role changes. */
 export function StaffPage() {
   return (
     <Board title={text.areas.staff}>

@@ -5,8 +5,9 @@ import { useLoaded } from "../common/useLoaded";
 import type { DeadLetter, Findings, Mail, Outcome, Summary } from "./api";
 import { AuditRule } from "./AuditRule";
 import { Chart } from "./Chart";
+import { useDatabaseFaults } from "./Databases";
 import { letterColumns } from "./DeadLettersPage";
-import { Stuck } from "./order/OrdersPage";
+import { Stuck } from "./order/SagasPage";
 import { usePaymentFaults } from "./order/PaymentsPage";
 import { Rows } from "./Rows";
 import { Runbook } from "./Runbook";
@@ -29,7 +30,7 @@ const PaymentsLink = ({ faults }: { faults: string[] }) =>
     </a>
   );
 
-/** What is wrong with the services, in words. Only administrators may ask. */
+/** Describes what is wrong with the services. Only administrators may make these requests. */
 export function useSystem() {
   const every = (pace: number) => () => pace;
   const sagas = useLoaded<Summary>("/api/sagas/summary", every(5_000));
@@ -50,6 +51,7 @@ export function useSystem() {
   if (sagas.isAway) silent.add("order-orchestrator");
   const isKnown = [sagas, letters, failed, inDoubt, audit].every((it) => it.data || it.isAway);
   const faults = [
+    ...useDatabaseFaults(),
     ...[...silent].map(text.silent),
     broken > 0 && text.broken(broken),
     stuck > 0 && text.stuck(stuck),
@@ -143,7 +145,7 @@ function InProgress({ open }: { open: Summary["open"] }) {
         {open.map(({ state, sagas, stuck }) => (
           <tr class={stuck > 0 ? "warning" : ""}>
             <th scope="row">
-              <a href={`/console/orders?state=${state}`}>{text.states[state]}</a>
+              <a href={`/console/sagas?state=${state}`}>{text.states[state]}</a>
             </th>
             <td>
               <i style={{ "--value": sagas / most }} />

@@ -1,7 +1,6 @@
 import type { PageOf, SaleEvent, Wine } from "../common/api";
 import { now } from "../common/clock";
 import { day, deadline, longDay, money, number, time } from "../common/format";
-import { titleOf } from "../common/pictures";
 import { useLoaded } from "../common/useLoaded";
 import type { Allocation, Replenishment, Today } from "./api";
 import { Board } from "./Board";
@@ -12,6 +11,7 @@ import { Section } from "./Section";
 import { may } from "./staff";
 import { useSystem } from "./SystemPage";
 import { text } from "./text";
+import { titleOf } from "../common/wineTexts";
 
 const every = (pace: number) => () => pace;
 const words = text.today;
@@ -92,10 +92,10 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
   </Section>
 );
 
-/** What does not go on without staff, as far as this member's role can decide it. */
+/** Lists what is waiting for a decision by staff, limited to what this member's role can decide. */
 function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
   const pace = every(15_000);
-  const returns = useLoaded<PageOf<unknown>>("/api/withdrawals?size=1", pace);
+  const returns = useLoaded<PageOf<unknown>>("/api/withdrawals?awaited=true&size=1", pace);
   const differences = useLoaded<PageOf<unknown>>(
     may("audit") ? "/api/payments/differences?size=1" : undefined,
     pace,
@@ -158,7 +158,7 @@ function LowStock() {
     <Rows<Wine>
       title={text.lowStock}
       span={6}
-      path="/api/products?sort=available&size=5"
+      path="/api/products?forSale=true&sort=available&size=5"
       isTop
       idOf={({ id }) => id}
       columns={[

@@ -2,6 +2,9 @@
 
 import type { Api, Narrowed, OrderStatus } from "../common/api";
 
+export type Databases = Api["Databases"];
+export type Database = Api["DatabaseState"];
+
 export type Saga = Api["SagaView"];
 export type SagaState = Saga["state"];
 export type LogEntry = Api["LogView"];
@@ -21,6 +24,8 @@ export type DeadLetter = Api["DeadLetterView"];
 export type Check = Api["Check"];
 export type Findings = Api["Findings"];
 
+export type Finding = Api["Finding"];
+export type OfferedRepairs = Api["OfferedRepairs"];
 export type Mail = Api["MailSummary"];
 export type MailStatus = Mail["status"];
 export type Suppression = Api["Suppression"];
@@ -32,9 +37,10 @@ export type Dispute = Api["OfOrder"];
 export type Stock = Api["StockView"];
 export type Movement = Api["MovementView"];
 export type Replenishment = Api["Replenishment"];
-export type ImportedWines = Api["Imported"];
 
 export type Allocation = Api["AllocationView"];
+export type Announcement = Api["AnnouncementView"];
+export type AnnouncementDraft = Api["AnnouncementDraft"];
 export type ListedShare = Api["ListedShare"];
 export type CheckedRow = Api["CheckedRow"];
 export type SuggestedList = Api["SuggestedList"];

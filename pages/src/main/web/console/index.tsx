@@ -1,3 +1,4 @@
+import { shop } from "../common/shop";
 import "../common/tokens.css";
 import "../common/components.css";
 import "./console.css";
@@ -6,14 +7,20 @@ import { messages } from "../messages";
 import { Router } from "../common/router";
 import { AllocationPage } from "./allocation/AllocationPage";
 import { AllocationsPage } from "./allocation/AllocationsPage";
+import { AnnouncementPage } from "./announcement/AnnouncementPage";
+import { AnnouncementsPage } from "./announcement/AnnouncementsPage";
 import { AuditPage } from "./AuditPage";
 import { CouponsPage } from "./CouponsPage";
 import { CustomerPage } from "./customer/CustomerPage";
 import { CustomersPage } from "./customer/CustomersPage";
+import { GroupsPage } from "./customer/GroupsPage";
+import { ImportPage } from "./customer/ImportPage";
 import { DeadLettersPage } from "./DeadLettersPage";
 import { HolidaysPage } from "./HolidaysPage";
 import { Layout } from "./Layout";
 import { MailsPage } from "./MailsPage";
+import { OpeningPage } from "./opening/OpeningPage";
+import { DeliveriesPage } from "./order/DeliveriesPage";
 import { OrderPage } from "./order/OrderPage";
 import { OrdersPage } from "./order/OrdersPage";
 import { PackingPage } from "./order/PackingPage";
@@ -22,44 +29,69 @@ import { SlipsPage } from "./packing/SlipsPage";
 import { PaymentsPage } from "./order/PaymentsPage";
 import { PickupPage } from "./order/PickupPage";
 import { ReturnsPage } from "./order/ReturnsPage";
+import { SagasPage } from "./order/SagasPage";
 import paths from "./paths.json";
 import { EventPage } from "./release/EventPage";
 import { EventsPage } from "./release/EventsPage";
+import { SalesPage } from "./reports/SalesPage";
 import { may, type Area } from "./staff";
+import { DeliverySettingsPage } from "./settings/DeliverySettingsPage";
+import { LegalSettingsPage } from "./settings/LegalSettingsPage";
+import { OrderSettingsPage } from "./settings/OrderSettingsPage";
+import { SettingsHistoryPage } from "./settings/SettingsHistoryPage";
+import { ShopSettingsPage } from "./settings/ShopSettingsPage";
 import { StaffPage } from "./StaffPage";
 import { NewWinePage } from "./stock/NewWinePage";
 import { StockPage } from "./stock/StockPage";
+import { TermsPage } from "./stock/TermsPage";
 import { WinePage } from "./stock/WinePage";
 import { SystemPage } from "./SystemPage";
 import { text } from "./text";
 import { TodayPage } from "./TodayPage";
 import { Board } from "./Board";
 
-/** The pages by the names in paths.json, which the server reads, too. A path without a page does
- * not compile. */
+/**
+ * The pages by their names in paths.json, which the gateway reads too. The type makes a path
+ * without a page a compile error.
+ */
 const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]> = {
-  overview: ["overview", TodayPage],
+  // A new shop greets its administrator with the checklist.
+  overview: ["overview", () => (!shop.open && may("opening") ? <OpeningPage /> : <TodayPage />)],
   customers: ["customers", CustomersPage],
   customer: ["customers", CustomerPage],
+  customerGroups: ["customerGroups", GroupsPage],
+  customerImport: ["customerImport", ImportPage],
   packing: ["packing", PackingPage],
   slips: ["packing", SlipsPage],
   bench: ["packing", BenchPage],
+  deliveries: ["deliveries", DeliveriesPage],
   pickup: ["pickup", PickupPage],
   returns: ["returns", ReturnsPage],
   payments: ["payments", PaymentsPage],
   orders: ["orders", OrdersPage],
-  order: ["packing", OrderPage],
+  order: ["orders", OrderPage],
   events: ["events", EventsPage],
   event: ["events", EventPage],
   allocations: ["allocations", AllocationsPage],
   allocation: ["allocations", AllocationPage],
+  announcements: ["announcements", AnnouncementsPage],
+  announcement: ["announcements", AnnouncementPage],
   stock: ["stock", StockPage],
   wine: ["stock", WinePage],
   newWine: ["newWine", NewWinePage],
+  wineTerms: ["wineTerms", TermsPage],
   coupons: ["coupons", CouponsPage],
+  sales: ["sales", SalesPage],
+  opening: ["opening", OpeningPage],
+  settings: ["settings", ShopSettingsPage],
+  deliverySettings: ["deliverySettings", DeliverySettingsPage],
+  orderSettings: ["orderSettings", OrderSettingsPage],
+  legalSettings: ["legalSettings", LegalSettingsPage],
+  settingsHistory: ["settingsHistory", SettingsHistoryPage],
   holidays: ["holidays", HolidaysPage],
   mails: ["mails", MailsPage],
   system: ["system", SystemPage],
+  sagas: ["sagas", SagasPage],
   deadLetters: ["deadLetters", DeadLettersPage],
   audit: ["audit", AuditPage],
   staff: ["staff", StaffPage],

@@ -1,36 +1,69 @@
 import type { Member, Role } from "../common/member";
 import { createStore } from "../common/store";
 
-/** The roles that can use each part of the console, besides ADMIN, in the order of the menu. The API
- * checks them again. */
-const NEEDS = {
-  overview: ["CELLAR", "SUPPORT"],
-  customers: ["SUPPORT"],
-  packing: ["CELLAR", "SUPPORT"],
-  pickup: ["CELLAR"],
-  returns: ["CELLAR", "SUPPORT"],
-  payments: ["SUPPORT"],
-  orders: [],
-  events: [],
-  allocations: [],
-  stock: ["CELLAR"],
-  newWine: [],
-  coupons: [],
-  holidays: [],
-  mails: ["SUPPORT"],
-  system: [],
-  deadLetters: [],
-  audit: [],
-  staff: [],
-} satisfies Record<string, Role[]>;
+/** The areas of the console, in the groups and the order of the menu. Each area lists the roles that
+ * can use it besides ADMIN. The API checks the roles again. */
+const MENU = {
+  start: {
+    overview: ["CELLAR", "SUPPORT"],
+  },
+  orders: {
+    orders: ["CELLAR", "SUPPORT"],
+    packing: ["CELLAR", "SUPPORT"],
+    deliveries: ["CELLAR"],
+    pickup: ["CELLAR"],
+    returns: ["CELLAR", "SUPPORT"],
+    payments: ["SUPPORT"],
+  },
+  customers: {
+    customers: ["SUPPORT"],
+    customerGroups: [],
+    customerImport: [],
+    mails: ["SUPPORT"],
+  },
+  selling: {
+    events: [],
+    allocations: [],
+    announcements: [],
+    coupons: [],
+    sales: ["SUPPORT"],
+  },
+  wines: {
+    stock: ["CELLAR"],
+    newWine: [],
+    wineTerms: [],
+  },
+  settings: {
+    opening: [],
+    settings: [],
+    deliverySettings: [],
+    orderSettings: [],
+    legalSettings: [],
+    holidays: [],
+    staff: [],
+    settingsHistory: [],
+  },
+  machinery: {
+    system: [],
+    sagas: [],
+    deadLetters: [],
+    audit: [],
+  },
+} satisfies Record<string, Record<string, Role[]>>;
 
-export type Area = keyof typeof NEEDS;
+export type Group = keyof typeof MENU;
 
-export const AREAS = Object.keys(NEEDS) as Area[];
+export type Area = { [Name in Group]: keyof (typeof MENU)[Name] }[Group];
 
-/** The menu of a role other than ADMIN. */
+export const GROUPS = Object.keys(MENU) as Group[];
+
+export const areasIn = (group: Group) => Object.keys(MENU[group]) as Area[];
+
+const NEEDS: Record<Area, Role[]> = Object.assign({}, ...Object.values(MENU));
+
+/** The areas that a role other than ADMIN can use. */
 export const areasOf = (role: Role) =>
-  AREAS.filter((area) => (NEEDS[area] as Role[]).includes(role));
+  GROUPS.flatMap(areasIn).filter((area) => NEEDS[area].includes(role));
 
 /** The logged-in member of staff. */
 export const staff = createStore<Member | undefined>(undefined);

@@ -23,21 +23,21 @@ export const accountTexts = inLanguage({
         validUntil: string;
       }) =>
         [
-          coupon.minimumSubtotal > 0 && `on orders from ${money(coupon.minimumSubtotal)}`,
+          coupon.minimumSubtotal > 0 && `on orders of ${money(coupon.minimumSubtotal)} or more`,
           coupon.discount.max && `up to ${money(coupon.discount.max)}`,
           `until ${day(coupon.validUntil)}`,
         ]
           .filter(Boolean)
           .join(", "),
       take: "Get this coupon",
-      joinLine: (place: number) => `Join the line as ${ordinal(place)}`,
+      joinLine: (place: number) => `Join the queue in ${ordinal(place)} place`,
       used: "Used",
       expired: "Expired",
     },
 
     notices: {
       detail: "We will email you when these wines are on sale again.",
-      none: "You have not asked for emails about any wine.",
+      none: "You have not signed up for any restock emails.",
     },
 
     profile: {
@@ -46,37 +46,36 @@ export const accountTexts = inLanguage({
       save: "Save",
       email: "Email address",
       changeEmail: "Change address",
-      emailSent: "We sent a link to the new address. Your address changes when you follow it.",
+      emailSent: "We sent a link to the new address. Your address will change once you open it.",
       confirm: (email: string) =>
-        `Please confirm your address: follow the link that we sent to ${email}. You need it for releases, coupons and places in line.`,
+        `Please confirm your address using the link we sent to ${email}. You need a confirmed address to enter releases, claim coupons and join queues.`,
       currentPassword: "Current password",
       changePassword: "Change password",
       logsOutEverywhere: "You will have to sign in again on all devices.",
       data: "Your data",
-      dataDetail:
-        "A file with everything that we store about you: orders, coupons, emails and more.",
-      saveData: "Save the file",
-      dataSaved: "The file is among your downloads.",
+      dataDetail: "Download everything we store about you: orders, coupons, emails and more.",
+      saveData: "Download my data",
+      dataSaved: "The file has been saved to your downloads.",
       leave: "Delete account",
       leaveDetail:
-        "Orders that are not paid end, and so do your places in line. Parcels that you have paid for still come to you.",
+        "Unpaid orders will be cancelled, and you will lose your place in any queue. Parcels you have paid for will still be delivered. We keep your name and email address only while we may owe you money. Your links to login providers end.",
       stillToCome:
-        "You do not have these orders yet. Those that you would collect at the shop are cancelled and refunded, and we cannot email you about the others:",
+        "You have not received these orders yet. Pick-up orders and orders without an address will be cancelled and refunded, and we will not be able to email you about the others:",
       logOut: "Sign out",
     },
 
     secondFactor: {
-      title: "Codes from your phone",
+      title: "Two-step verification",
       detail:
-        "You then sign in with your password and a code from an authenticator app. A stolen password is not enough.",
+        "Sign in with your password and a code from an authenticator app, so that a stolen password is not enough to get into your account.",
       setUp: "Set up",
-      scan: "Scan this with your authenticator app, or type the key. Then type the code that it shows.",
+      scan: "Scan this with your authenticator app, or enter the key by hand. Then enter the code that the app shows.",
       qrCode: "QR code for your authenticator app",
       code: "Code",
       codeHint: "Six digits from your app, or a recovery code",
       confirm: "Switch on",
       recovery:
-        "Codes are on. Keep these recovery codes: without your phone, each lets you sign in once.",
+        "Two-step verification is on. Keep these recovery codes somewhere safe. Each one lets you sign in once without your phone.",
       remove: "Switch off",
     },
 
@@ -89,13 +88,13 @@ export const accountTexts = inLanguage({
       },
       forgot: {
         title: "Forgot your password?",
-        detail: "We will email you a link with which you can choose a new one.",
+        detail: "We will email you a link to set a new one.",
         button: "Send link",
         done: "If there is an account with this address, the link is on its way.",
       },
       staffInvitation: {
         title: "Join our staff",
-        detail: "You were invited to work in the shop.",
+        detail: "You have been invited to join the shop's staff.",
         button: "Accept",
         done: "Welcome. You can start now.",
       },
@@ -103,7 +102,7 @@ export const accountTexts = inLanguage({
         title: "Choose a new password",
         detail: "You will have to sign in again on all devices.",
         button: "Save password",
-        done: "Your new password is saved.",
+        done: "Your new password has been saved.",
       },
     },
 
@@ -112,9 +111,9 @@ export const accountTexts = inLanguage({
       name: "Name",
       password: "New password",
       passwordHint: (length: number) =>
-        `At least ${length} characters. Several words are easy to remember.`,
-      terms: "With an account you accept our terms.",
-      memberAlready: "Already a member?",
+        `At least ${length} characters. A phrase of several words is easy to remember.`,
+      terms: "By creating an account, you accept our terms.",
+      memberAlready: "Already have an account?",
     },
   },
   ko: {
@@ -164,9 +163,9 @@ export const accountTexts = inLanguage({
       dataSaved: "다운로드 폴더에 저장되었습니다.",
       leave: "회원 탈퇴",
       leaveDetail:
-        "결제하지 않은 주문과 대기 신청은 취소됩니다. 결제하신 배송 주문은 그대로 받으실 수 있습니다.",
+        "결제하지 않은 주문과 대기 신청은 취소됩니다. 결제하신 배송 주문은 그대로 받으실 수 있습니다. 이름과 이메일 주소는 환불해 드릴 금액이 남아 있을 수 있는 동안에만 보관하며, 간편 로그인 연결은 해제됩니다.",
       stillToCome:
-        "아직 수령하지 않으신 주문입니다. 탈퇴하시면 매장 수령 주문은 취소 후 환불되며, 배송 안내 이메일도 보내 드릴 수 없습니다.",
+        "아직 수령하지 않으신 주문입니다. 탈퇴하시면 매장 수령 주문과 배송지가 없는 주문은 취소 후 환불되며, 배송 안내 이메일도 보내 드릴 수 없습니다.",
       logOut: "로그아웃",
     },
 

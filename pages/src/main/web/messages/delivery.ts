@@ -1,42 +1,54 @@
 import { number } from "../common/format";
 import { inLanguage } from ".";
 
-/** The address, and what follows an order. */
+/** Texts about the delivery address, and about ordering the same wines again. */
 export const delivery = inLanguage({
   en: {
     loading: "Loading",
-    earlier: "Earlier addresses",
-    present: "The address of this order",
+    earlier: "Previous addresses",
+    present: "Current delivery address",
     another: "A new address",
     forget: "Remove this address from the list",
     recipient: "Name",
     phone: "Phone",
     postalCode: "Postal code",
-    line1: "Address",
+    line1: "Street and town",
     line2: "Apartment, floor (optional)",
     note: "Note to the courier (optional)",
     notes: ["Please call before you come", "Please ring the bell", "Please come in the afternoon"],
     noted: (note: string) => `Note to the courier: ${note}`,
-    placedByStaff: "Our staff placed this order at your request. It binds you only once you pay.",
+    placedByStaff:
+      "Our staff placed this order at your request. You are not committed until you pay.",
     abroad: "Send it to another country",
     country: "Country",
     search: "Find your address",
-    searchHint: "A road with its number, or a building",
+    searchHint: "Street and number, or building name",
     find: "Find",
     found: (shown: number, total: number) =>
       total === 0
-        ? "No address was found. Try other words, or fill in the fields below."
+        ? "No address was found. Try a different search, or fill in the fields below."
         : total > shown
-          ? `The first ${shown} of ${number(total)}. Add words to find yours.`
+          ? `Showing the first ${shown} of ${number(total)}. Add more detail to narrow the search.`
           : "Choose your address.",
-    tooVague: "Please type a road with its number, or a building.",
-    noSearch: "The search does not answer. Please fill in the fields below.",
+    tooVague: "Please enter a street and number, or the name of a building.",
+    noSearch: "The address search is unavailable. Please fill in the fields below.",
     change: "Change the address",
-    changed: "The address is saved.",
+    changed: "The address has been saved.",
     packed: "Your order is packed. Contact us to change its address or to cancel it.",
+    box: {
+      ask: "Send it with an earlier order, at no delivery cost",
+      none: "You have no paid order that is still to be packed.",
+      offer: (order: string, place: string) =>
+        `Your order ${order} to ${place} is not packed yet. If you add this order to it, there is no extra delivery charge.`,
+      add: (order: string) => `Add to order ${order}`,
+      with: "This order ships in the same box as:",
+      cancelOthersFirst:
+        "This order pays for the delivery of the box. To cancel it, cancel the others first, or contact us.",
+      leave: "Send this order separately",
+    },
     again: "Order again",
-    notAgain: (wines: string) => `Not available as you ordered it: ${wines}.`,
-    restInBasket: "What we have is in your basket",
+    notAgain: (wines: string) => `Sold out, or not available in the same quantity: ${wines}.`,
+    restInBasket: "The available wines are in your basket",
   },
   ko: {
     loading: "불러오는 중",
@@ -69,6 +81,17 @@ export const delivery = inLanguage({
     change: "배송지 변경",
     changed: "배송지가 저장되었습니다.",
     packed: "포장이 완료되었습니다. 배송지 변경이나 주문 취소는 고객센터로 문의해 주세요.",
+    box: {
+      ask: "이전 주문과 합배송하기 (추가 배송비 없음)",
+      none: "아직 포장되지 않은 결제 완료 주문이 없습니다.",
+      offer: (order, place) =>
+        `주문 ${order}(${place})의 포장이 아직 시작되지 않았습니다. 합배송하시면 배송비가 추가되지 않습니다.`,
+      add: (order) => `주문 ${order}에 합배송하기`,
+      with: "함께 배송되는 주문:",
+      cancelOthersFirst:
+        "합배송의 배송비는 이 주문에 포함되어 있습니다. 취소하시려면 다른 주문을 먼저 취소하시거나 고객센터로 문의해 주세요.",
+      leave: "이 주문만 따로 받기",
+    },
     again: "재구매",
     notAgain: (wines) => `품절되었거나 수량이 부족한 상품: ${wines}`,
     restInBasket: "구매 가능한 수량을 담은 장바구니 보기",

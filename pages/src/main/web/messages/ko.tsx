@@ -3,12 +3,17 @@ import { day, isInWon, longDay, number, ordinal, time, money } from "../common/f
 import type { en } from "./en";
 
 const bottles = (count: number) => `${number(count)}병`;
+const units = (count: number, pack = 1) =>
+  pack > 1 ? `${pack}병들이 ${number(count)}묶음` : bottles(count);
+const unit = (pack = 1) => (pack > 1 ? "묶음" : "병");
 
 export const ko: typeof en = {
   days: () => "일",
   bottles,
+  units,
+  unit,
   photoOf: (wine) => `${wine} 사진`,
-  left: "병 남음",
+  left: (pack) => `${unit(pack)} 남음`,
 
   layout: {
     skip: "본문으로 바로 가기",
@@ -60,12 +65,13 @@ export const ko: typeof en = {
     title: "와인",
     count: (wines) => `와인 ${number(wines)}종`,
     search: "검색",
-    searchHint: "와인명, 품종, 국가, 빈티지",
+    searchHint: "와인명, 품종, 산지, 음식",
     type: "종류",
     all: "전체",
     available: "품절 제외",
     country: "국가",
-    anyCountry: "국가 전체",
+    region: "지역",
+    grape: "품종",
     price: "가격",
     anyPrice: "가격 전체",
     upTo: (price) => `${isInWon ? `${number(price / 10_000)}만 원` : money(price)} 이하`,
@@ -88,25 +94,28 @@ export const ko: typeof en = {
     offSale: "판매 중지",
     waiting: (count) => `${number(count)}명 대기 중`,
     onSale: "판매 시작",
+    yours: (pack) => `${unit(pack)} 고객님께 배정됨`,
+    inRelease: "선착순 판매",
+    leftInRelease: (pack) => `${unit(pack)} 선착순 판매 중`,
   },
 
   release: {
-    upcoming: (when, count, wine) => (
+    upcoming: (when, count, wine, pack) => (
       <>
-        {when}, {wine} {bottles(count)}
+        {when}, {wine} {units(count, pack)}
       </>
     ),
     open: (wine) => <>{wine} 판매 중</>,
-    terms: (price, perCustomer) =>
-      `${price}. 1인 ${bottles(perCustomer)} 한정, 선착순으로 판매합니다.`,
-    tier: (isVip, when, count) =>
-      `${isVip ? "VIP 고객" : "전체 고객"} ${when}부터${count ? `, ${bottles(count)}` : ""}`,
-    addToCalendar: "캘린더에 저장",
+    terms: (price, perCustomer, pack) =>
+      `${price}. 1인 ${units(perCustomer, pack)} 한정, 선착순으로 판매합니다.`,
+    tier: (who, when, count, pack) =>
+      `${{ group: "초대", vip: "VIP", all: "전체" }[who]} 고객 ${when}부터${count ? `, ${units(count, pack)}` : ""}`,
+    remindMe: (isSet) => (isSet ? "알림 신청 완료" : "알림 받기"),
     about: "판매 안내 보기",
     go: "구매하러 가기",
 
     title: (wine) => `${wine} 선착순 판매`,
-    bottles: "병",
+    units: unit,
     opens: (date, at) => `${date} ${at}에 시작합니다`,
     opensAt: (at) => `${at} 오픈`,
     signedIn: "로그인되어 있습니다",
@@ -130,7 +139,7 @@ export const ko: typeof en = {
       hash: "추첨 순서는 판매가 끝난 뒤 공개하는 비밀 값으로 정해집니다. 아래는 그 값의 SHA-256 해시로, 저희도 값을 바꿀 수 없습니다.",
     },
     isOpen: "판매 중입니다",
-    take: "한 병 주문하기",
+    take: (pack) => `한 ${unit(pack)} 주문하기`,
     oneClick: (price) => `한 번만 누르시면 됩니다. 그다음 몇 분 안에 ${price}을 결제하시면 됩니다.`,
     paused: {
       title: "판매가 일시 중지되었습니다",
@@ -139,32 +148,33 @@ export const ko: typeof en = {
     waitingRoom: {
       title: "접속자가 많아 순서대로 입장하고 있습니다",
       turn: (seconds) => `예상 대기 시간 약 ${number(seconds)}초`,
-      left: (left, ahead) =>
-        `남은 수량은 ${bottles(left)}이고 앞에 ${number(ahead)}명이 대기 중입니다. 대기 중에 품절될 수 있습니다.`,
+      left: (left, ahead, pack) =>
+        `남은 수량은 ${units(left, pack)}이고 앞에 ${number(ahead)}명이 대기 중입니다. 대기 중에 품절될 수 있습니다.`,
       placeIsKept: "새로고침하거나 화면을 닫으셔도 대기 순서는 유지됩니다.",
     },
-    inLine: (count) => `${bottles(count)}이 모두 판매되어 취소분을 기다리고 있습니다`,
+    inLine: (count, pack) => `${units(count, pack)}이 모두 판매되어 취소분을 기다리고 있습니다`,
     inLineDetail: "화면을 닫으셔도 됩니다. 차례가 되면 결제 기한을 메일로 알려 드립니다.",
     timeToPay: (window) => `결제 시간은 ${window} 이상 드립니다.`,
-    unpaid: (count) =>
+    unpaid: (count, pack) =>
       count === 0
         ? "모두 결제되었습니다."
-        : `${bottles(count)}은 아직 결제되지 않았습니다. 취소분은 대기 순서대로 배정됩니다.`,
-    admitted: (place) => `${ordinal(place)}로 접수되어 한 병이 배정되었습니다`,
+        : `${units(count, pack)}은 아직 결제되지 않았습니다. 취소분은 대기 순서대로 배정됩니다.`,
+    admitted: (place, pack) => `${ordinal(place)}로 접수되어 한 ${unit(pack)}이 배정되었습니다`,
     saveReceipt: "접수 확인증 저장",
     receiptDetail: "판매가 끝난 뒤 접수 순서가 지켜졌는지 확인하실 수 있습니다.",
     wish: {
       title: "추가 구매 신청",
-      detail: "판매가 끝난 뒤 남은 수량을 신청 순서대로 한 병씩 돌아가며 배정합니다.",
-      more: "추가 수량",
+      detail: (pack) =>
+        `판매가 끝난 뒤 남은 수량을 신청 순서대로 한 ${unit(pack)}씩 돌아가며 배정합니다.`,
+      more: () => "추가 수량",
       send: "신청하기",
-      noted: (count) =>
-        `${bottles(count)}을 추가로 신청하셨습니다. 배정되면 결제 기한을 메일로 알려 드립니다.`,
+      noted: (count, pack) =>
+        `${units(count, pack)}을 추가로 신청하셨습니다. 배정되면 결제 기한을 메일로 알려 드립니다.`,
       withdraw: "신청 취소하기",
-      granted: (count) => `${bottles(count)}이 추가로 배정되었습니다.`,
+      granted: (count, pack) => `${units(count, pack)}이 추가로 배정되었습니다.`,
       order: "주문 보기",
     },
-    soldOut: (count) => `${bottles(count)}이 모두 판매되었습니다`,
+    soldOut: (count, pack) => `${units(count, pack)}이 모두 판매되었습니다`,
     joinLine: (place) => `대기 신청 (${ordinal(place)})`,
     closed: "판매가 종료되었습니다",
     calledOff: "판매가 취소되었습니다",
@@ -172,41 +182,10 @@ export const ko: typeof en = {
     calledOffDetail: "발송 전인 주문은 취소하고 환불해 드립니다.",
   },
 
-  aftermath: {
-    title: (count, quantity) => `${bottles(quantity)} 판매에 ${number(count)}건 신청`,
-    chart: (first, last, seconds) =>
-      `초당 신청 수: 첫 1초에 ${number(first)}건, ${number(seconds)}초 뒤 ${number(last)}건`,
-    came: "초당 신청",
-    got: "배정 인원",
-    untilSoldOut: "품절까지",
-    seconds: (count) => `${number(count)}초`,
-    paid: "결제",
-  },
-
-  receipt: {
-    title: "접수 순서 확인",
-    detail:
-      "와인을 배정받으신 분께는 접수 확인증을 발급해 드렸습니다. 확인증을 입력하시면 전체 명단과 대조해 순서가 바뀌지 않았는지 확인하실 수 있습니다.",
-    receipt: "접수 확인증",
-    check: "확인하기",
-    right: (place) => `확인되었습니다. ${ordinal(place)}로 접수되었으며 순서는 바뀌지 않았습니다.`,
-    wrong: {
-      NOT_SIGNED: "유효한 확인증이 아닙니다. 빠진 글자가 없는지 확인해 주세요.",
-      OTHER_EVENT: "다른 판매에서 발급된 확인증입니다.",
-      OTHER_LOTTERY:
-        "미리 공지한 것과 다른 비밀 값으로 추첨되었습니다. 저희와 다른 분들께 알려 주세요.",
-      LOG_CHANGED: "판매가 끝난 뒤 명단이 바뀌었습니다. 저희와 다른 분들께 알려 주세요.",
-      NOT_IN_LOG: "명단의 순서가 확인증과 다릅니다. 저희와 다른 분들께 알려 주세요.",
-    },
-    number: "번호",
-    arrived: "접수 시각",
-    who: "신청자",
-    you: "본인",
-    download: "전체 명단 다운로드",
-  },
-
   wine: {
     inRelease: (date, at) => `이 와인은 ${date} ${at}부터 선착순으로 판매합니다.`,
+    inOpenRelease: "이 와인은 지금 선착순으로 판매하고 있습니다.",
+    toShare: "배정된 와인 보기",
     buy: "구매",
     quantity: "수량",
     packs: "상자",
@@ -218,6 +197,7 @@ export const ko: typeof en = {
     showBasket: "장바구니 보기",
     offSale: "현재 판매하지 않는 와인입니다. 이미 주문하신 건은 정상적으로 처리됩니다.",
     about: "와인 정보",
+    notLoaded: "일부 내용을 불러오지 못했습니다. 새로고침해 주세요.",
     facts: {
       producer: "생산자",
       type: "종류",
@@ -227,6 +207,9 @@ export const ko: typeof en = {
       severalYears: "논빈티지(NV)",
       size: "용량",
       alcohol: "도수",
+      tastingNote: "테이스팅 노트",
+      pairings: "어울리는 음식",
+      scores: "평론가 점수",
     },
   },
 
@@ -242,8 +225,15 @@ export const ko: typeof en = {
     couponOption: (amount, until) => `${amount} 할인, ${day(until)}까지`,
     noCoupon: "사용 안 함",
     order: (amount) => `${amount} 주문하기`,
+    terms: (href) => (
+      <>
+        <a href={href}>이용약관</a>이 적용됩니다.
+      </>
+    ),
     withdrawal: (days) => `받으신 날부터 ${days}일 안에 개봉하지 않은 와인을 반품하실 수 있습니다.`,
-    minors: isKorean && "미성년자이면 법정대리인이 계약을 취소할 수 있습니다.",
+    minors:
+      isKorean &&
+      "미성년자가 법정대리인의 동의 없이 맺은 계약은 본인이나 법정대리인이 취소할 수 있습니다.",
     promise: "주문하시면 바로 와인을 확보해 둡니다. 그때부터 몇 분 안에 결제해 주세요.",
   },
 
@@ -256,25 +246,6 @@ export const ko: typeof en = {
     notLoaded: "배송지 입력란을 불러오지 못했습니다. 새로고침해 주세요.",
     missing: "배송지를 입력해 주세요",
     save: "배송지 저장",
-  },
-
-  soldOut: {
-    title: "품절되었습니다. 대기나 재입고 알림을 신청하실 수 있습니다",
-    reserve: (place) => `대기 신청 (${ordinal(place)})`,
-    reserveDetail:
-      "재입고되면 신청하신 순서대로 배정해 드립니다. 차례가 되면 결제 기한을 메일로 알려 드립니다.",
-    reserveButton: "대기 신청",
-    couponDetail:
-      "쿠폰은 차례가 되었을 때 적용됩니다. 그때 사용할 수 없으면 할인 없이 구매할지 선택하실 수 있습니다.",
-    notify: "재입고 알림 신청",
-    notifyDetail: "재입고되면 메일로 한 번 알려 드립니다. 와인이 배정되지는 않습니다.",
-    subscribed: (email) => (
-      <>
-        재입고되면 <b>{email}</b> 주소로 알려 드립니다. 판매는 선착순입니다.
-      </>
-    ),
-    reserveInstead: "대기 신청으로 변경",
-    unsubscribe: "알림 해제",
   },
 
   queue: {
@@ -354,6 +325,10 @@ export const ko: typeof en = {
         title: "주문을 확인하고 있습니다",
         detail: "1인당 구매 수량이 제한된 판매라서 일부 주문은 담당자가 확인한 뒤 진행합니다.",
       },
+      IN_DOUBT: {
+        title: "주문을 확인하고 있습니다",
+        detail: "직원이 확인을 마치면 주문을 계속 진행합니다.",
+      },
       CHARGEBACK: {
         title: "주문이 보류되었습니다",
         detail: "카드사에서 결제를 취소하여 와인을 드릴 수 없습니다.",
@@ -418,26 +393,9 @@ export const ko: typeof en = {
     unpaid: "와인은 다른 고객에게 판매되며, 취소는 되돌릴 수 없습니다.",
     paid: "결제하신 금액을 모두 돌려 드리고, 와인은 다시 판매합니다. 되돌릴 수 없습니다.",
     keep: "주문 유지",
-    line: "부분 취소",
-    lineTitle: (wine) => `${wine} 주문을 취소하시겠습니까?`,
-    linePaid: (amount) => `${amount}을 돌려 드리고, 와인은 다시 판매합니다. 되돌릴 수 없습니다.`,
-    keepLine: "주문 유지",
   },
 
-  adultCheck: {
-    title: "성인 인증",
-    refused: "인증이 완료되지 않았습니다.",
-    detail:
-      "성인에게만 판매합니다. 인증 기관에서 성인 여부만 확인하며, 생년월일은 보관하지 않습니다.",
-    test: "테스트용 매장입니다. 실제 인증 대신 결과를 선택해 주세요.",
-    person: "인증 결과",
-    people: {
-      tok_adult: "성인",
-      tok_minor: "미성년자",
-      tok_unavailable: "인증 기관에 연결되지 않음",
-    },
-    button: "계속",
-  },
+  adultCheck: { title: "성인 인증" },
 
   resendLink: {
     button: "인증 메일 다시 받기",
@@ -484,8 +442,11 @@ export const ko: typeof en = {
     NOT_CANCELLABLE: "취소할 수 없는 주문입니다.",
     FULFILMENT_NOT_POSSIBLE: "이용할 수 없는 수령 방법입니다. 다른 방법을 선택해 주세요.",
     ADDRESS_CHANGED: "배송지가 변경되었습니다. 송장을 확인하고 포장 완료로 처리해 주세요.",
+    BOX_CLOSED: "이미 포장되었거나 변경된 주문이어서 합배송할 수 없습니다.",
+    COUNTRY_NOT_SERVED: "배송할 수 없는 국가입니다.",
     ORDER_PACKED: "이미 포장이 완료되어 배송지를 변경할 수 없습니다.",
     FULFILMENT_MISSING: "배송지를 먼저 입력해 주세요.",
+    PAYMENTS_NOT_SET_UP: "아직 결제를 받지 않는 매장입니다. 결제된 금액은 없습니다.",
     PAYMENT_UNAVAILABLE:
       "카드사의 응답이 없습니다. 잠시 뒤 다시 시도해 주세요. 두 번 결제되지는 않습니다.",
     PAYMENT_DECLINED:
@@ -496,8 +457,9 @@ export const ko: typeof en = {
       "이 인증서로는 본인 확인에 필요한 정보를 받을 수 없습니다. PASS나 은행 인증서 등 다른 수단을 선택해 주세요. 계속 안 되면 매장으로 문의해 주세요.",
     PAYMENT_WINDOW_CLOSED: "결제 시간이 지났습니다. 결제된 금액이 있다면 환불해 드립니다.",
     UNPAID_LIMIT_REACHED:
-      "결제하지 않은 와인이 너무 많습니다. 먼저 다른 주문을 결제하거나 취소해 주세요.",
+      "결제하지 않은 와인이 너무 많습니다. 먼저 다른 주문을 결제하거나 취소하시거나, 한도 상향을 문의해 주세요.",
     SHOP_CLOSED: "지금은 휴무 기간입니다.",
+    SELLING_STOPPED: "점검 중이라 판매가 일시 중지되었습니다. 잠시 후 다시 시도해 주세요.",
     ORDERING_PAUSED: "미결제 주문이 반복되어 주문이 일시 제한되었습니다.",
     OTHERS_WAIT: "대기 중인 고객이 있어 기한을 연장할 수 없습니다.",
     EXTENSION_LIMIT_REACHED: "더 이상 기한을 연장할 수 없습니다.",

@@ -14,13 +14,27 @@ export const orderTexts = inLanguage({
       order: "Order",
       notReserved: "Nothing is set aside for you yet. We do that when you order.",
       remove: "Remove",
+      coupon: {
+        code: "Coupon code",
+        apply: "Apply",
+        signIn: "Sign in to apply",
+        applied: "The coupon has been applied.",
+        unknown:
+          "We could not find this code among your coupons. Check it for typos. A coupon only works for the account that claimed it.",
+        used: "This coupon has already been used.",
+        expired: "This coupon has expired.",
+        notYet: (from: string) => `This coupon is valid from ${from}.`,
+        minimum: (amount: string) => `This coupon is for orders of ${amount} or more.`,
+        notLoaded: "We could not load your coupons. Please try again in a moment.",
+      },
     },
 
     order: {
       title: (id: string) => `Order ${id}`,
       summary: "Order summary",
       priceRose: (before: string) => `The price has risen since you ordered. It was ${before}.`,
-      bottlesAt: (count: number, price: string) => `${messages.bottles(count)} at ${price}`,
+      unitsAt: (count: number, price: string, pack?: number): string =>
+        `${messages.units(count, pack)} at ${price}`,
       coupon: "Coupon",
       discount: "Discount",
       delivery: "Delivery",
@@ -28,37 +42,41 @@ export const orderTexts = inLanguage({
       vat: "VAT included",
       placed: (date: string, at: string) => `Ordered on ${date} at ${at}`,
       terms: "Terms of this order",
+      couponLapsed:
+        "The order has become too small for its coupon. You can use the coupon again while it is valid.",
+      replacement: "This is a replacement, at no charge.",
+      replaced: "View the original order",
       refunds: {
         REQUESTED: onItsWay.en,
         ACCEPTED: onItsWay.en,
         HELD: (amount: number) =>
-          `Your refund of ${money(amount)} waits until your bank has decided about the disputed payment.`,
+          `Your refund of ${money(amount)} is on hold until your bank or our staff have finished checking the payment.`,
         FAILED: (amount: number) =>
-          `Our refund of ${money(amount)} has not reached you. We still owe it to you, and will get in touch.`,
-        SETTLED: (amount: number) => `We refunded ${money(amount)} in another way:`,
+          `Our refund of ${money(amount)} has not reached you. We will contact you to arrange it.`,
+        SETTLED: (amount: number) => `We refunded ${money(amount)} by another method:`,
         CHARGED_BACK: (amount: number) => `Your bank has returned ${money(amount)} to you.`,
       },
     },
 
     orders: {
-      none: "You have not ordered yet.",
-      showWines: "Show wines",
+      none: "You have not placed any orders yet.",
+      showWines: "Browse wines",
       andMore: (count: number) => `and ${number(count)} more`,
       timeLeft: (seconds: number) =>
         seconds >= 3600
           ? `${duration(seconds)} left to pay`
           : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} left to pay`,
       pay: "Pay",
-      inQueue: (position: number) => `${ordinal(position)} in line`,
+      inQueue: (position: number) => `${ordinal(position)} in the queue`,
       refunded: "Refunded",
       statuses: {
         PENDING: "Being checked",
-        RESERVED: "In line",
-        NOTPAYED: "To be paid",
-        PAYING: "Being paid",
-        PREPARING: "Getting ready",
+        RESERVED: "In the queue",
+        NOTPAYED: "Awaiting payment",
+        PAYING: "Processing payment",
+        PREPARING: "Being prepared",
         SHIPPING: "On its way",
-        DELIVERED: "Arrived",
+        DELIVERED: "Delivered",
         READY: "Ready for pick-up",
         COLLECTED: "Picked up",
         STOCK_OUT: "Not enough stock",
@@ -67,16 +85,34 @@ export const orderTexts = inLanguage({
       },
     },
 
-    withdrawal: {
-      button: "Give it back",
-      title: (wine: string) => `Give ${wine} back?`,
-      detail: (price: string) =>
-        `Bring or send the unopened bottles to us. The address is at the foot of this page. When we have them, we refund ${price} for each.`,
-      until: (day: string) => `You can ask for this until ${day}.`,
+    shrinking: {
+      cancelWine: "Cancel this wine",
+      cancelSome: "Cancel bottles",
+      title: (wine: string) => `Cancel ${wine}?`,
       keep: "Keep the wine",
-      requested: (count: number) =>
-        `We are waiting for ${messages.bottles(count)} that you give back. Then we refund you.`,
-      allBack: "Everything was given back",
+      losesCoupon: (discount: string) =>
+        `The rest of your order is below the minimum for your coupon, so it loses its discount of ${discount}.`,
+      losesFreeDelivery: (cost: string) =>
+        `The rest of your order is below the minimum for free delivery, so delivery costs ${cost}.`,
+      unpaid: (total: string) =>
+        `You will have ${total} to pay, and the bottles will go back on sale. This cannot be undone.`,
+      paid: (refund: string) =>
+        `We will refund ${refund}, and the bottles will go back on sale. This cannot be undone.`,
+      costsMore: (amount: string) =>
+        `The rest would cost ${amount} more than you have paid. Please keep these bottles, or cancel the whole order and order again.`,
+    },
+
+    withdrawal: {
+      button: "Return this wine",
+      title: (wine: string) => `Return ${wine}?`,
+      detail: (refund: string) =>
+        `Bring or send the unopened bottles to us. Our address is at the bottom of this page. Once we receive them, we will refund ${refund}.`,
+      until: (day: string) => `You can request a return until ${day}.`,
+      keep: "Keep the wine",
+      requested: (count: number, pack?: number): string =>
+        `You are returning ${messages.units(count, pack)}. We will refund you once your return arrives.`,
+      refundedInAdvance: "We have already refunded your return, and are waiting for the wine.",
+      allBack: "Everything has been returned",
     },
 
     pay: {
@@ -84,56 +120,57 @@ export const orderTexts = inLanguage({
       refused: "The payment was not completed.",
       back: "Back to the order",
       tryAgain: "Try again",
-      payer: "The payment company asks who is paying.",
+      payer: "The payment provider needs the payer's details.",
       phone: "Mobile number",
     },
 
     timeline: {
       comesNext: "Next",
-      placed: "We have your order.",
+      placed: "We received your order.",
       setAside: (count: number) =>
         `${messages.bottles(count)} ${count === 1 ? "is" : "are"} set aside for you.`,
-      inQueue: "Sold out. You joined the line.",
-      stockBack: "The wine is on sale again.",
-      couponUsed: (amount: number) => `Your coupon takes ${money(amount)} off.`,
+      inQueue: "The wine was sold out, so you joined the queue.",
+      stockBack: "The wine is back on sale.",
+      couponUsed: (amount: number) => `Your coupon saves you ${money(amount)}.`,
       couponBack: "You can use your coupon again.",
-      couponLost: "Your coupon could no longer be used. The order stands at the full price.",
+      couponLost: "Your coupon was no longer valid, so the full price applies.",
       toPay: (amount: number, due: string | undefined) =>
         due ? `Pay ${money(amount)} by ${deadline(due)}.` : `${money(amount)} to pay.`,
       approved: "Your bank approved the payment.",
       paid: (amount: number) => `You paid ${money(amount)}.`,
       refunded: (amount: number) =>
-        `We refunded ${money(amount)}. Your bank may take a few days to show it.`,
+        `We refunded ${money(amount)}. It may take a few days to appear on your statement.`,
       shipped: (shipment: { carrier: string; trackingNumber: string } | undefined) =>
-        shipment ? `Sent with ${shipment.carrier}, ${shipment.trackingNumber}.` : "Sent.",
+        shipment ? `Shipped with ${shipment.carrier}, ${shipment.trackingNumber}.` : "Shipped.",
       addressChanged: "The delivery details were changed.",
-      notShipped: "It had not been sent after all.",
+      notShipped: "Correction: your order has not been shipped yet.",
       delivered: "Your wine has arrived.",
       ready: "Your wine is ready at the shop.",
+      moreTimeToCollect: "You have more time to pick up your wine.",
       collected: "You picked up your wine.",
-      ended: "The order ended.",
-      endedFree: "The order ended. You pay nothing for it.",
+      ended: "The order was closed.",
+      endedFree: "The order was closed. You will not be charged for it.",
       refused: {
-        STOCK_OUT: "There was not enough left.",
+        STOCK_OUT: "There was not enough stock.",
         COUPON_REJECTED:
-          "Your coupon could not be used: unknown, used, expired, or for larger orders.",
+          "Your coupon could not be used. It may be invalid, already used, expired, or only for larger orders.",
         PRODUCT_NOT_FOUND: "This wine is no longer sold.",
-        PAYMENT_TIMEOUT: "Not paid in time.",
+        PAYMENT_TIMEOUT: "The order was not paid in time.",
         CUSTOMER_REQUEST: "You cancelled the order.",
         OPERATOR: "We had to cancel the order.",
         INELIGIBLE: "This release is not open to you.",
-        OVERDUE: "It took us too long.",
-        STOCK_LOST: "The payment came too late. You pay nothing.",
-        WAIT_EXPIRED: "No wine came in in time.",
+        OVERDUE: "We took too long to process your order.",
+        STOCK_LOST: "Your payment arrived too late. You will not be charged.",
+        WAIT_EXPIRED: "The wine did not come back in stock in time.",
       },
       next: {
-        PENDING: "We check whether we have the wine.",
-        RESERVED: "We set wine aside in order as it comes in.",
-        NOTPAYED: "Once you have paid, the shop gets your wine ready.",
-        PAYING: "We take the payment.",
-        PREPARING: "The shop gets it ready.",
+        PENDING: "We will check that the wine is in stock.",
+        RESERVED: "When new bottles arrive, they go to the queue in order.",
+        NOTPAYED: "Once you have paid, we will prepare your order.",
+        PAYING: "We will process your payment.",
+        PREPARING: "We will prepare your order.",
         READY: "Pick it up at the shop.",
-        SHIPPING: "It is brought to your door.",
+        SHIPPING: "It will be delivered to your door.",
         COLLECTED: "",
         DELIVERED: "",
         STOCK_OUT: "",
@@ -144,6 +181,19 @@ export const orderTexts = inLanguage({
   },
   ko: {
     basket: {
+      coupon: {
+        code: "쿠폰 번호",
+        apply: "적용",
+        signIn: "로그인하고 적용",
+        applied: "쿠폰을 적용했습니다.",
+        unknown:
+          "보유하신 쿠폰 중에 이 번호가 없습니다. 번호를 다시 확인해 주세요. 쿠폰은 받으신 계정에서만 사용하실 수 있습니다.",
+        used: "이미 사용한 쿠폰입니다.",
+        expired: "사용 기간이 지난 쿠폰입니다.",
+        notYet: (from) => `${from}부터 사용하실 수 있는 쿠폰입니다.`,
+        minimum: (amount) => `${amount} 이상 주문에 사용하실 수 있는 쿠폰입니다.`,
+        notLoaded: "쿠폰을 불러오지 못했습니다. 잠시 후 다시 시도해 주세요.",
+      },
       title: "장바구니",
       empty: "장바구니에 담긴 상품이 없습니다.",
       order: "주문",
@@ -155,7 +205,7 @@ export const orderTexts = inLanguage({
       title: (id) => `주문 ${id}`,
       summary: "주문 정보",
       priceRose: (before) => `주문하신 뒤 가격이 올랐습니다. 이전 가격은 ${before}입니다.`,
-      bottlesAt: (count, price) => `${price} × ${messages.bottles(count)}`,
+      unitsAt: (count, price, pack) => `${price} × ${messages.units(count, pack)}`,
       coupon: "쿠폰",
       discount: "할인",
       delivery: "배송비",
@@ -163,10 +213,15 @@ export const orderTexts = inLanguage({
       vat: "부가세 포함",
       placed: (date, at) => `${date} ${at} 주문`,
       terms: "이 주문의 이용약관",
+      couponLapsed:
+        "주문 금액이 줄어 쿠폰 적용이 취소되었습니다. 쿠폰은 유효 기간 안에 다시 사용하실 수 있습니다.",
+      replacement: "무상 교환 주문입니다.",
+      replaced: "원래 주문 보기",
       refunds: {
         REQUESTED: onItsWay.ko,
         ACCEPTED: onItsWay.ko,
-        HELD: (amount) => `${money(amount)} 환불은 카드사의 이의 제기 심사가 끝난 뒤 진행됩니다.`,
+        HELD: (amount) =>
+          `${money(amount)} 환불은 카드사 또는 매장의 결제 확인이 끝난 뒤 진행됩니다.`,
         FAILED: (amount) =>
           `환불 금액(${money(amount)})이 전달되지 않았습니다. 연락드린 뒤 다시 환불해 드리겠습니다.`,
         SETTLED: (amount) => `${money(amount)} 환불을 다른 방법으로 마쳤습니다:`,
@@ -201,14 +256,32 @@ export const orderTexts = inLanguage({
       },
     },
 
+    shrinking: {
+      cancelWine: "부분 취소",
+      cancelSome: "부분 취소",
+      title: (wine) => `${wine} 주문을 취소하시겠습니까?`,
+      keep: "주문 유지",
+      losesCoupon: (discount) =>
+        `남은 주문이 쿠폰의 최소 주문 금액에 미치지 못해 ${discount} 할인이 취소됩니다.`,
+      losesFreeDelivery: (cost) =>
+        `남은 주문이 무료 배송 기준에 미치지 못해 배송비 ${cost}이 부과됩니다.`,
+      unpaid: (total) =>
+        `결제하실 금액은 ${total}이 되며, 와인은 다시 판매합니다. 되돌릴 수 없습니다.`,
+      paid: (refund) => `${refund}을 돌려 드리고, 와인은 다시 판매합니다. 되돌릴 수 없습니다.`,
+      costsMore: (amount) =>
+        `남은 주문의 금액이 결제하신 금액보다 ${amount} 많아집니다. 주문을 유지하시거나, 전체 취소 후 다시 주문해 주세요.`,
+    },
+
     withdrawal: {
       button: "반품 신청",
       title: (wine) => `${wine} 반품`,
-      detail: (price) =>
-        `개봉하지 않은 와인을 페이지 하단의 주소로 가져오시거나 보내 주세요. 와인을 받으면 한 병에 ${price}을 환불해 드립니다.`,
+      detail: (refund) =>
+        `개봉하지 않은 와인을 페이지 하단의 주소로 가져오시거나 보내 주세요. 와인을 받으면 ${refund}을 환불해 드립니다.`,
       until: (day) => `${day}까지 신청하실 수 있습니다.`,
       keep: "닫기",
-      requested: (count) => `${count}병의 반품이 접수되었습니다. 와인이 도착하면 환불해 드립니다.`,
+      requested: (count, pack) =>
+        `${messages.units(count, pack)}의 반품이 접수되었습니다. 와인이 도착하면 환불해 드립니다.`,
+      refundedInAdvance: "반품하실 와인을 먼저 환불해 드렸습니다. 와인을 보내 주세요.",
       allBack: "전체 반품",
     },
 
@@ -246,6 +319,7 @@ export const orderTexts = inLanguage({
       notShipped: "발송 전 상태로 정정되었습니다.",
       delivered: "배송이 완료되었습니다.",
       ready: "매장에 와인이 준비되었습니다.",
+      moreTimeToCollect: "수령 기한이 연장되었습니다.",
       collected: "매장에서 수령하셨습니다.",
       ended: "주문이 종료되었습니다.",
       endedFree: "주문이 종료되었습니다. 내실 금액은 없습니다.",

@@ -7,26 +7,27 @@ export const providerTexts = inLanguage({
     waiting: "Signing you in",
     cancelled: "You were not signed in.",
     back: "Back to sign-in",
-    join: "Check your name and email address. We send everything about your orders there.",
+    join: "Check your name and email address. We will send all emails about your orders to this address.",
     haveAccount: "I already have an account",
     linkTitle: "Connect your account",
     known: "You already have an account.",
-    link: "Type its password once. From then on you can sign in either way.",
+    link: "Enter its password once. From then on you can sign in either way.",
     linkButton: "Connect and sign in",
     linked: (provider: string) => `Connected with ${provider}`,
-    unlinkDetail: "Afterwards you sign in with your password. A new password disconnects it, too.",
+    unlinkDetail:
+      "After disconnecting, you will sign in with your password. Changing your password also disconnects it.",
     unlink: "Disconnect",
     nowStaff: "Welcome. Staff sign in with a password, so please sign in again with yours.",
     setPassword: "No password yet? Set one",
     noPassword:
-      "You have no password yet. You need one to change your email address or to delete your account. We will email you a link to set it. Your next sign-in will ask for it once.",
+      "You have no password yet. You need one to change your email address or to delete your account. We will email you a link to set it. You will be asked for it once, the next time you sign in.",
     problems: {
       PROVIDER_LOGIN_FAILED: "The sign-in did not work, or took too long. Please start again.",
-      PROVIDER_UNAVAILABLE: "This way to sign in does not answer. Please try again in a moment.",
+      PROVIDER_UNAVAILABLE: "This sign-in method is not responding. Please try again in a moment.",
       FRESH_LOGIN_REQUIRED:
-        "For your safety, please sign out and in again, then change the address straight away.",
+        "For your security, please sign out and back in, then change the address straight away.",
       PASSWORD_REQUIRED:
-        "Staff, and members who use codes from their phone, sign in with their password only.",
+        "Staff, and customers who use two-step verification, must sign in with their password.",
     },
   },
   ko: {

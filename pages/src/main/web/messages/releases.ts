@@ -1,41 +1,77 @@
 import { inLanguage, messages } from ".";
+import { ordinal } from "../common/format";
 
 export const releaseTexts = inLanguage({
   en: {
+    receipt: {
+      title: "Check the order of arrival",
+      detail:
+        "Each customer who got a bottle has a signed receipt for their place. Paste yours, and your browser checks it against the full list. The check reveals any entry that was added, removed or moved.",
+      receipt: "Receipt",
+      check: "Check",
+      right: (place: number) => `Correct. You came ${ordinal(place)}, and no one jumped the queue.`,
+      wrong: {
+        NOT_SIGNED: "We did not sign this receipt. Please check that you pasted all of it.",
+        OTHER_EVENT: "This receipt is for another release.",
+        OTHER_LOTTERY:
+          "The draw used a different secret from the one we announced. Please let us know, and feel free to tell others.",
+        LOG_CHANGED:
+          "The list was changed after the sale. Please let us know, and feel free to tell others.",
+        NOT_IN_LOG:
+          "Your place in the list does not match your receipt. Please let us know, and feel free to tell others.",
+      },
+      number: "Number",
+      arrived: "Arrived",
+      who: "Who",
+      you: "you",
+      download: "Download the full list",
+    },
+    reminder: {
+      title: (day: string, time: string) => `This release opens on ${day} at ${time}`,
+      isSet: (email: string) => `We will send one email to ${email} shortly before it opens.`,
+      logIn: "Log in to get an email shortly before it opens.",
+      tooLate: "This release has already opened, or has ended.",
+      addToCalendar: "Add to calendar",
+      cancel: "Cancel the reminder",
+      close: "Close",
+      list: "We will remind you shortly before these releases open.",
+    },
+
     allocation: {
       title: "Your allocations",
       none: "Nothing has been set aside for you yet.",
-      yours: (count: number, until: string) =>
-        `${messages.bottles(count)} ${count === 1 ? "is" : "are"} yours until ${until}`,
-      canWish: (until: string) => `You can wish for bottles until ${until}`,
-      taken: (count: number) =>
-        `You have taken your ${count === 1 ? "bottle" : messages.bottles(count)}`,
+      yours: (count: number, until: string, pack?: number): string =>
+        `${messages.units(count, pack)} ${count === 1 ? "is" : "are"} yours until ${until}`,
+      canWish: (until: string) => `You can request bottles until ${until}`,
+      taken: (count: number, pack?: number): string =>
+        `You have ordered your ${count === 1 ? messages.unit(pack) : messages.units(count, pack)}`,
       ended: (at: string) => `This offer ended on ${at}`,
       calledOff: "This offer has been called off",
-      price: (price: string) => `${price} a bottle`,
-      noHurry: "Take all, some or none. There is no hurry and no queue.",
-      howMany: "Bottles",
-      take: (count: number, total: string) => `Take ${messages.bottles(count)} for ${total}`,
+      price: (price: string, pack?: number): string => `${price} a ${messages.unit(pack)}`,
+      noHurry: "Order all of them, some or none. There is no hurry and no queue.",
+      howMany: (pack: number | undefined): string => (pack && pack > 1 ? "Cases" : "Bottles"),
+      take: (count: number, total: string, pack?: number): string =>
+        `Order ${messages.units(count, pack)} for ${total}`,
       decline: "None this time",
-      declined: "Thank you for telling us. You can change your mind until the end.",
-      order: (count: number, isPaid: boolean): string =>
-        `${messages.bottles(count)}, ${isPaid ? "paid" : "not paid yet"}.`,
+      declined: "Thank you for letting us know. You can change your mind until the offer ends.",
+      order: (count: number, isPaid: boolean, pack?: number): string =>
+        `${messages.units(count, pack)}, ${isPaid ? "paid" : "not paid yet"}.`,
       pay: "Pay now",
-      wishOrder:
-        "What others leave goes to the wishes, one bottle each in turn, in the order of our list. It makes no difference how early you wish.",
-      wishPending: "If bottles are left for your wish, we will email you.",
+      wishOrder: (_pack?: number): string =>
+        "Bottles that other customers do not order are shared among those who asked for more, one at a time, in the order of our list. Asking early makes no difference.",
+      wishPending: "We will email you if there are enough bottles left for your request.",
     },
 
     releases: {
       title: "Releases",
-      detail: "Few bottles, many people: first come, first served.",
-      none: "No release is planned.",
+      detail: "Wines in limited quantities, sold first come, first served.",
+      none: "No releases are planned.",
       statuses: {
         SCHEDULED: "Planned",
         OPEN: "On sale now",
         PAUSED: "Paused",
-        SOLD_OUT: "All taken",
-        CLOSED: "Over",
+        SOLD_OUT: "Sold out",
+        CLOSED: "Ended",
       },
     },
 
@@ -44,42 +80,77 @@ export const releaseTexts = inLanguage({
       parts: [
         [
           "One click, one place",
-          "The button on a release's page switches on by itself, a second before the start or, if the page says so, some minutes before. Lots decide among all who press it before the start. After that, your place is decided by when your click reaches us. Clicking again, or opening several pages, changes nothing.",
+          "The button on a release page becomes active one second before the start, or a few minutes before if the page says so. Everyone who clicks before the start is placed by a random draw. After that, your place depends on when your click reaches us. Clicking again or opening several tabs makes no difference.",
         ],
         [
-          "When very many come at once",
-          "Then there is a waiting room, and we let people in in the order in which they came. You keep your place if you reload or close the page.",
+          "When it is very busy",
+          "We open a waiting room and admit people in the order they arrived. You keep your place if you reload or close the page.",
         ],
         [
-          "A bottle is yours once it is paid",
-          "We set it aside for you for a few minutes. If you do not pay in time, it goes to the next person in line.",
+          "A bottle is yours once you have paid",
+          "We set it aside for you for a few minutes. If you do not pay in time, it goes to the next person in the queue.",
         ],
         [
-          "You need not take our word for it",
+          "You do not have to take our word for it",
           "Each customer who got a bottle has a signed receipt for their place. After the release we publish the list of all places, and your browser can check that none was moved.",
         ],
       ] as [title: string, detail: string][],
     },
   },
   ko: {
+    receipt: {
+      title: "접수 순서 확인",
+      detail:
+        "와인을 배정받으신 분께는 접수 확인증을 발급해 드렸습니다. 확인증을 입력하시면 전체 명단과 대조해 순서가 바뀌지 않았는지 확인하실 수 있습니다.",
+      receipt: "접수 확인증",
+      check: "확인하기",
+      right: (place) =>
+        `확인되었습니다. ${ordinal(place)}로 접수되었으며 순서는 바뀌지 않았습니다.`,
+      wrong: {
+        NOT_SIGNED: "유효한 확인증이 아닙니다. 빠진 글자가 없는지 확인해 주세요.",
+        OTHER_EVENT: "다른 판매에서 발급된 확인증입니다.",
+        OTHER_LOTTERY:
+          "미리 공지한 것과 다른 비밀 값으로 추첨되었습니다. 저희와 다른 분들께 알려 주세요.",
+        LOG_CHANGED: "판매가 끝난 뒤 명단이 바뀌었습니다. 저희와 다른 분들께 알려 주세요.",
+        NOT_IN_LOG: "명단의 순서가 확인증과 다릅니다. 저희와 다른 분들께 알려 주세요.",
+      },
+      number: "번호",
+      arrived: "접수 시각",
+      who: "신청자",
+      you: "본인",
+      download: "전체 명단 다운로드",
+    },
+    reminder: {
+      title: (day, time) => `${day} ${time}에 판매가 시작됩니다`,
+      isSet: (email) => `판매 시작 직전에 ${email} 주소로 메일을 한 번 보내 드립니다.`,
+      logIn: "로그인하시면 판매 시작 직전에 메일로 알려 드립니다.",
+      tooLate: "이미 시작되었거나 종료된 판매입니다.",
+      addToCalendar: "캘린더에 저장",
+      cancel: "알림 취소",
+      close: "닫기",
+      list: "아래 판매가 시작되기 직전에 메일로 알려 드립니다.",
+    },
+
     allocation: {
       title: "내 배정",
       none: "아직 배정된 와인이 없습니다.",
-      yours: (count, until) => `${until}까지 ${messages.bottles(count)}이 고객님 몫입니다`,
+      yours: (count, until, pack) =>
+        `${until}까지 ${messages.units(count, pack)}이 고객님 몫입니다`,
       canWish: (until) => `${until}까지 희망 수량을 신청하실 수 있습니다`,
-      taken: (count) => `배정된 ${messages.bottles(count)}을 모두 주문하셨습니다`,
+      taken: (count, pack) => `배정된 ${messages.units(count, pack)}을 모두 주문하셨습니다`,
       ended: (at) => `${at}에 끝난 배정입니다`,
       calledOff: "배정이 취소되었습니다",
-      price: (price) => `한 병에 ${price}`,
+      price: (price, pack) => `한 ${messages.unit(pack)}에 ${price}`,
       noHurry: "전부 또는 일부만 구매하셔도 됩니다. 서두르거나 기다리실 필요가 없습니다.",
-      howMany: "수량",
-      take: (count, total) => `${messages.bottles(count)} ${total} 주문하기`,
+      howMany: () => "수량",
+      take: (count, total, pack) => `${messages.units(count, pack)} ${total} 주문하기`,
       decline: "이번에는 사지 않기",
       declined: "알려 주셔서 감사합니다. 기한 전에는 언제든 다시 주문하실 수 있습니다.",
-      order: (count, isPaid) => `${messages.bottles(count)}, ${isPaid ? "결제 완료" : "결제 전"}.`,
+      order: (count, isPaid, pack) =>
+        `${messages.units(count, pack)}, ${isPaid ? "결제 완료" : "결제 전"}.`,
       pay: "결제하기",
-      wishOrder:
-        "남은 수량은 명단 순서대로 한 병씩 돌아가며 배정합니다. 먼저 신청하셔도 순서는 달라지지 않습니다.",
+      wishOrder: (pack) =>
+        `남은 수량은 명단 순서대로 한 ${messages.unit(pack)}씩 돌아가며 배정합니다. 먼저 신청하셔도 순서는 달라지지 않습니다.`,
       wishPending: "신청하신 수량이 배정되면 메일로 알려 드립니다.",
     },
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { messages } from "../messages";
+import { adultCheckTexts } from "../messages/adultCheck";
 import type { IdentificationWindow } from "../common/api";
 import { Failure } from "../common/Failure";
 import { remember, type Member } from "../common/member";
@@ -17,7 +17,7 @@ export function IdentifyPage() {
   const query = new URLSearchParams(location.search);
   const [refusal, setRefusal] = useState(query.has("code") ? "" : undefined);
   const { isBusy, problem, run } = useAction();
-  const text = messages.adultCheck;
+  const text = adultCheckTexts;
 
   const open = async () => {
     const { parameters } = await get<IdentificationWindow>(PATH);
@@ -33,7 +33,7 @@ export function IdentifyPage() {
     const then = query.get("then");
     const verified = query.get("identityVerificationId");
     if (then) sessionStorage.setItem("then", then);
-    // With a code, it did not work.
+    // The agency returns with the parameter `code` only if the identification failed.
     if (!query.has("code")) void run(() => (verified ? finish(verified) : open()));
   }, []);
 

@@ -16,14 +16,17 @@ import { prepareStripe } from "./stripe";
 
 type Payer = { fullName: string; email: string; phone: string };
 
-/** @property payer what the form suggests, if the provider wants to know it */
+/** @property payer the details with which the form starts, if the provider asks who is paying */
 type Prepared = { amount: number; pay: Pay; payer?: Payer };
 
-/** Where the customer pays if the provider's window needs a script in the shop's page. */
+/**
+ * The page on which the customer pays if the provider's payment window needs a script in the shop's
+ * page.
+ */
 export function PaymentPage({ id }: { id: string }) {
   const query = new URLSearchParams(location.search);
-  // PortOne comes back with a code if it did not work, and without a token if it has charged by
-  // itself. The server believes neither.
+  // PortOne returns with `code` if the payment failed, and without a token if it has already
+  // charged the card. The server trusts neither, and asks PortOne itself.
   const approved = query.has("code")
     ? null
     : (query.get("paymentToken") ?? query.get("paymentId") ?? query.get("payment_intent"));

@@ -6,8 +6,10 @@ import { Layout } from "../storefront/Layout";
 import { IdentifyPage } from "./IdentifyPage";
 import { PaymentPage } from "./PaymentPage";
 
-/** A document of its own: its security policy admits the scripts of PortOne or Stripe, and no other
- * page's does. */
+/**
+ * The payment pages are a separate document, because only their security policy allows the scripts
+ * of PortOne or Stripe.
+ */
 render(
   <Layout>
     {location.pathname === "/identify" ? (

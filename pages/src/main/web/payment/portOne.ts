@@ -2,9 +2,12 @@ import type Sdk from "@portone/browser-sdk/v2";
 import type { CashReceiptType, PaymentRequest } from "@portone/browser-sdk/v2";
 import type { PaymentSession } from "../common/api";
 import type { Member } from "../common/member";
+import { shop } from "../common/shop";
 import { loadScript, type Pay } from "./script";
 
 const SCRIPT = "https://cdn.portone.io/v2/browser-sdk.js";
+
+const NAME_BYTES_MAX = 31;
 
 declare const PortOne: typeof Sdk;
 
@@ -21,7 +24,7 @@ export async function openIdentification(parameters: Record<string, string>) {
     storeId: parameters.storeId!,
     channelKey: parameters.channelKey!,
     identityVerificationId: parameters.identityVerificationId!,
-    // KG Inicis demands it: the member says in the window who they are.
+    // KG Inicis requires this flag. It lets members enter their own details in the window.
     bypass: { inicisUnified: { flgFixedUser: "N" } },
     redirectUrl: `${location.origin}/identify`,
     forceRedirect: true,
@@ -46,9 +49,9 @@ export async function preparePortOne(
       payMethod: parameters.payMethod as PaymentRequest["payMethod"],
       currency: parameters.currency as PaymentRequest["currency"],
       totalAmount: amount,
-      orderName: `WineMall ${id.slice(-8).toUpperCase()}`,
+      orderName: orderName(id),
       productType: "REAL",
-      // The end of an id is its random part.
+      // The last characters of an id are used, because they are its random part.
       customer: {
         customerId: member.id.replaceAll("-", "").slice(-20),
         fullName,
@@ -63,7 +66,20 @@ export async function preparePortOne(
   };
 }
 
-/** Cards need none. */
+/** The shop's name and the order's number. Some payment companies accept no special characters, and
+ * at most 40 bytes. */
+function orderName(id: string) {
+  const name = shop.shopName
+    .normalize("NFD")
+    .replace(/\p{M}/gu, "")
+    .normalize("NFC")
+    .replace(/[^A-Za-z0-9가-힣]+/g, " ")
+    .trim();
+  const { read } = new TextEncoder().encodeInto(name, new Uint8Array(NAME_BYTES_MAX));
+  return `${name.slice(0, read).trim()} ${id.slice(-8).toUpperCase()}`.trim();
+}
+
+/** Returns the options for a Korean cash receipt. Card payments do not need one. */
 function cashReceipt(
   { payMethod, cashReceiptType }: Record<string, string>,
   phoneNumber: string,

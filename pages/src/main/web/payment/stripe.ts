@@ -1,8 +1,12 @@
 import type { StripeConstructor, StripeElementsOptionsMode } from "@stripe/stripe-js";
 import type { PaymentSession } from "../common/api";
+import { shop } from "../common/shop";
 import { loaded, loadScript, type Pay } from "./script";
 
-/** Of the release that the version of `@stripe/stripe-js` in package.json describes. */
+/**
+ * This must be the release of Stripe.js that the version of `@stripe/stripe-js` in package.json
+ * describes.
+ */
 const SCRIPT = "https://js.stripe.com/endive/stripe.js";
 
 declare const Stripe: StripeConstructor;
@@ -16,17 +20,22 @@ export async function prepareStripe(
   const stripe = Stripe(parameters.publishableKey!);
   const options: StripeElementsOptionsMode = {
     mode: "payment",
-    // As Stripe counts it, which is not the minor unit in each currency.
+    // The amount is in Stripe's unit, which for some currencies is not the minor unit.
     amount: Number(parameters.amount),
     currency: parameters.currency!,
     captureMethod: "manual",
     allowedPaymentMethodTypes: ["card"],
     paymentMethodCreation: "manual",
+    appearance: { variables: { colorPrimary: lightAccent() } },
   };
   const elements = stripe.elements(options);
   into.replaceChildren();
   await loaded((resolve, reject) =>
-    elements.create("payment").on("ready", resolve).on("loaderror", reject).mount(into),
+    elements
+      .create("payment", { business: { name: shop.shopName } })
+      .on("ready", resolve)
+      .on("loaderror", reject)
+      .mount(into),
   );
   return async () => {
     const { error } = await elements.submit();
@@ -37,3 +46,7 @@ export async function prepareStripe(
       : { token: result.paymentMethod.id };
   };
 }
+
+/** Stripe's fields are always light, and take a single colour. */
+const lightAccent = () =>
+  /#\w+/.exec(getComputedStyle(document.documentElement).getPropertyValue("--accent"))![0];

@@ -1,10 +1,20 @@
 import { messages } from "../messages";
 import { shop } from "../common/shop";
 
-/** What customers have to know before they buy. */
-export const BuyerRights = () => (
+type Props = {
+  /** The version of the terms under which an order was placed. By default, the current terms. */
+  version?: string | undefined;
+  /** Adds the notice for minors, which Korean law requires before the contract (E-commerce Act,
+   * article 13). Every order shows it at its payment, and an order binds only once it is paid. */
+  isCheckout?: boolean;
+};
+
+/** The terms and the right to return wine, which customers have to know before they buy. */
+export const BuyerRights = ({ version, isCheckout }: Props) => (
   <p class="soft">
-    {messages.checkout.withdrawal(shop.withdrawalDays)} {messages.checkout.minors}{" "}
-    <a href="/terms">{messages.legal.terms}</a>
+    <small>
+      {messages.checkout.terms(version ? `/terms?${new URLSearchParams({ version })}` : "/terms")}{" "}
+      {messages.checkout.withdrawal(shop.withdrawalDays)} {isCheckout && messages.checkout.minors}
+    </small>
   </p>
 );

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import { messages } from "../messages";
 import type { NewOrder, Order } from "../common/api";
@@ -7,12 +8,11 @@ import { postOnce } from "../common/postOnce";
 import { go } from "../common/router";
 import { isLoggedIn } from "../common/session";
 import { shop } from "../common/shop";
-import { BuyerRights } from "./BuyerRights";
 import type { BasketLine } from "./basket/basket";
 import { discountOf } from "./coupons";
 import { Failure } from "../common/Failure";
 import { useAction } from "../common/useAction";
-import { useCouponChoice } from "./useCouponChoice";
+import { useCouponChoice, type CouponChoice } from "./useCouponChoice";
 import { fulfilmentIn, useFulfilmentChoice } from "./useFulfilmentChoice";
 
 /** The saga usually decides at once, so this avoids showing a page that only says "pending". */
@@ -29,15 +29,24 @@ type Props = {
   lines: BasketLine[];
   /** The button's label with the amount. */
   label?: (amount: string) => string;
+  /** Renders more ways to choose a coupon, below the list of the customer's coupons. */
+  couponCode?: (choice: CouponChoice) => ComponentChildren;
   onOrdered?: () => void;
   /** Called when the customer has to log in first. */
   onLogin: () => void;
 };
 
 /** Coupon, fulfilment, amount, and the button that places the order. */
-export function Checkout({ lines, label = messages.checkout.order, onOrdered, onLogin }: Props) {
+export function Checkout({
+  lines,
+  label = messages.checkout.order,
+  couponCode,
+  onOrdered,
+  onLogin,
+}: Props) {
   const subtotal = lines.reduce((sum, { wine, quantity }) => sum + wine.price * quantity, 0);
-  const { coupon, field } = useCouponChoice(subtotal);
+  const choice = useCouponChoice(subtotal);
+  const { coupon, field } = choice;
   const form = useRef<HTMLFormElement>(null);
   const { deliveryCost, fields } = useFulfilmentChoice(form, subtotal);
   const { isBusy, problem, run } = useAction();
@@ -64,8 +73,8 @@ export function Checkout({ lines, label = messages.checkout.order, onOrdered, on
   return (
     <>
       {field}
+      {couponCode?.(choice)}
       {fields}
-      <BuyerRights />
       <Failure of={problem} />
       <button class="button primary large" type="button" aria-disabled={isBusy} onClick={order}>
         {label(money(subtotal - (coupon ? discountOf(coupon, subtotal) : 0) + deliveryCost))}

@@ -1,4 +1,5 @@
 import { messages } from "../messages";
+import type { OrderProps } from "./order/OrderProps";
 import { useLaterPages } from "./useLaterPages";
 
 /** The fields of an address. Only members need them, so they are not part of the first download. */
@@ -12,4 +13,10 @@ export function LaterAddressFields() {
       </p>
     );
   return later ? <later.AddressFields /> : <progress aria-label={text.deliver} />;
+}
+
+/** The offer to add an order to an earlier one is downloaded together with the address fields. */
+export function LaterAddToBox(props: OrderProps & { isFolded: boolean }) {
+  const later = useLaterPages();
+  return later && later !== "failed" ? <later.AddToBox {...props} /> : null;
 }

@@ -3,28 +3,42 @@ import { messages } from "../messages";
 import { ClosedNotice, useHolidays } from "../common/closure";
 import { Frame } from "../common/Frame";
 import { member } from "../common/member";
+import { url } from "../common/router";
 import { away } from "../common/session";
 import { basket } from "./basket/basket";
 import { Seller } from "./Seller";
 
 const text = messages.layout;
 
+/** An entry is marked as the current one on the paths that its `pages` match. */
 const MENU = [
   { label: text.wines, href: "/", pages: /^\/($|products)/ },
   { label: text.releases, href: "/events", pages: /^\/events/ },
   { label: text.orders, href: "/orders", pages: /^\/orders/ },
 ];
 
-export function Layout({ children }: { children: ComponentChildren }) {
+function Menu() {
+  const { pathname } = url.use();
   const bottles = basket.use().reduce((sum, { quantity }) => sum + quantity, 0);
   const basketEntry = { label: text.basket(bottles), href: "/basket", pages: /^\/basket$/ };
+  return (
+    <nav class="nav" aria-label={text.mainMenu}>
+      {(bottles > 0 ? [...MENU, basketEntry] : MENU).map(({ label, href, pages }) => (
+        <a key={href} href={href} aria-current={pages.test(pathname) ? "page" : undefined}>
+          {label}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+export function Layout({ children }: { children: ComponentChildren }) {
   useHolidays();
   const name = member.use()?.name;
   return (
     <Frame
       home="/"
-      menuLabel={text.mainMenu}
-      menu={bottles > 0 ? [...MENU, basketEntry] : MENU}
+      menu={<Menu />}
       end={name ? <a href="/account">{name}</a> : <a href="/login">{text.signIn}</a>}
     >
       {away.use() && (

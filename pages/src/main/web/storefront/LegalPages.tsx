@@ -10,7 +10,7 @@ type Text = { version: string; versions: string[]; text: { ko: string; en: strin
 export const TermsPage = () => <LegalPage kind="terms" />;
 export const PrivacyPage = () => <LegalPage kind="privacy" />;
 
-/** A text of the merchant, also as it was. */
+/** Shows the merchant's terms or privacy policy, in the current or an earlier version. */
 function LegalPage({ kind }: { kind: "terms" | "privacy" }) {
   const [query] = useQuery();
   const loaded = useLoaded<Text>(`/api/shop/${kind}?${query}`);
@@ -41,7 +41,7 @@ function LegalPage({ kind }: { kind: "terms" | "privacy" }) {
   );
 }
 
-/** A paragraph, perhaps below a heading: a line that begins with `# `. */
+/** Shows a paragraph. If its first line begins with `# `, that line becomes its heading. */
 function Part({ text }: { text: string }) {
   const [, heading, rest] = /^(?:# (.*)(?:\n|$))?([\s\S]*)$/.exec(text)!;
   return (

@@ -1,7 +1,7 @@
 import { messages } from "../messages";
 import { shop } from "../common/shop";
 
-/** What the law wants each page to say of the seller. */
+/** The details of the seller that the law requires on every page. */
 export function Seller() {
   const text = messages.seller;
   return (

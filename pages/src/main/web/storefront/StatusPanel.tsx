@@ -6,7 +6,9 @@ type Props = {
   title: string;
   /** Whether the status is final, so that no time is running. */
   settled?: boolean;
-  /** Whether customers fill in fields here, which a new title must not empty. */
+  /**
+   * Whether the panel contains form fields, which must keep their values when the title changes.
+   */
   hasFields?: boolean;
   children?: ComponentChildren;
 };

@@ -1,9 +1,13 @@
 import type { ComponentType } from "preact";
+import type { OrderProps } from "./order/OrderProps";
 
 /**
- * The fields of an address, which index.tsx sets to `LaterAddressFields`.
- *
- * The checkout cannot import that component: it downloads the later pages, and some of those import
- * the checkout. A download of its own would cut the first download into more files.
+ * Holds the address fields, which index.tsx sets to `LaterAddressFields`. The checkout cannot
+ * import that component, because it loads the later pages, and some of those import the checkout.
+ * Loading it separately would split the first download into more files.
  */
-export const addressSlot: { Fields: ComponentType } = { Fields: () => null };
+export const addressSlot: {
+  Fields: ComponentType;
+  /** The offer to add an order to an earlier one, which is loaded in the same way. */
+  AddToBox: ComponentType<OrderProps & { isFolded: boolean }>;
+} = { Fields: () => null, AddToBox: () => null };

@@ -1,3 +1,4 @@
+import { shop } from "../common/shop";
 import "../common/tokens.css";
 import "../common/components.css";
 import "./storefront.css";
@@ -5,7 +6,7 @@ import { render } from "preact";
 import { Router, type Route } from "../common/router";
 import { isLoggedIn } from "../common/session";
 import { addressSlot } from "./addressSlot";
-import { LaterAddressFields } from "./LaterAddressFields";
+import { LaterAddressFields, LaterAddToBox } from "./LaterAddressFields";
 import { LaterPage } from "./LaterPage";
 import { Layout } from "./Layout";
 import { NotFoundPage } from "./NotFoundPage";
@@ -15,10 +16,10 @@ import { ShelfPage } from "./shelf/ShelfPage";
 import { loadLaterPages } from "./useLaterPages";
 import { WinePage } from "./wine/WinePage";
 
-/** The server reads paths.json, too. A path without a page does not compile. */
+/** The gateway reads paths.json too. A path without a page is a compile error. */
 const { shelf, wine, release, ...laterPaths } = paths;
 
-/** Visits begin on the first three. */
+/** Most visits begin on the first three pages, so only those are in the first download. */
 const routes: Route[] = [
   [shelf, ShelfPage],
   [wine, WinePage],
@@ -30,13 +31,17 @@ const routes: Route[] = [
 ];
 
 addressSlot.Fields = LaterAddressFields;
+addressSlot.AddToBox = LaterAddToBox;
+
+const page = <Router routes={routes} NotFound={NotFoundPage} />;
 
 render(
   <Layout>
-    <Router routes={routes} NotFound={NotFoundPage} />
+    {shop.open ? page : <LaterPage name="beforeOpening" params={{ children: page }} />}
   </Layout>,
   document.body,
 );
 
-// The page of an order must not wait for a download while the time to pay runs.
+// Members get the later pages at once, so that an order's page does not wait for a download while
+// the time to pay runs.
 if (isLoggedIn()) void loadLaterPages();

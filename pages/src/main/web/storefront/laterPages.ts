@@ -1,21 +1,31 @@
 import { AdultCheckPage } from "./account/AdultCheckPage";
+import { ClaimPage } from "./account/ClaimPage";
 import { CouponsPage } from "./account/CouponsPage";
 import { JoinPage } from "./account/JoinPage";
-import { ConfirmPage, ForgotPage, ResetPage, StaffInvitationPage } from "./account/LinkPages";
+import {
+  ConfirmPage,
+  ForgotPage,
+  ResetPage,
+  StaffInvitationPage,
+  UnsubscribePage,
+} from "./account/LinkPages";
 import { LoginPage } from "./account/LoginPage";
 import { NoticesPage } from "./account/NoticesPage";
 import { ProfilePage } from "./account/ProfilePage";
 import { ProviderPage } from "./account/ProviderPage";
 import { AllocationsPage } from "./allocation/AllocationsPage";
 import { BasketPage } from "./basket/BasketPage";
+import { BeforeOpening } from "./BeforeOpening";
 import { FirstComePage } from "./FirstComePage";
 import { PrivacyPage, TermsPage } from "./LegalPages";
 import { OrderPage } from "./order/OrderPage";
 import { OrdersPage } from "./order/OrdersPage";
 import { ReleasesPage } from "./release/ReleasesPage";
 
-/** The pages that are not part of the first download, by their names in paths.json. */
+/** The pages that are not part of the first download, by their names in paths.json. A shop
+ * that has not opened shows all its pages inside `beforeOpening`. */
 export const laterPages = {
+  beforeOpening: BeforeOpening,
   basket: BasketPage,
   releases: ReleasesPage,
   allocations: AllocationsPage,
@@ -33,11 +43,20 @@ export const laterPages = {
   forgot: ForgotPage,
   reset: ResetPage,
   confirm: ConfirmPage,
+  claim: ClaimPage,
+  unsubscribe: UnsubscribePage,
   staffInvitation: StaffInvitationPage,
   adultCheck: AdultCheckPage,
 };
 
 // These are parts of the first pages that most visits do not need.
 export { AddressFields } from "../common/AddressFields";
+export { FacetChoices } from "../common/FacetChoices";
+export { AllocationCard } from "./allocation/AllocationCard";
 export { OpenAllocations } from "./allocation/AllocationsPage";
+export { AddToBox } from "./order/Box";
 export { Aftermath } from "./release/Aftermath";
+export { Wish } from "./release/Wish";
+export { SoldOutBox } from "./wine/SoldOutBox";
+export { Reminder } from "./release/Reminder";
+export { Invitation } from "./release/Invitation";

@@ -7,6 +7,8 @@ import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
 import { discountOf } from "./coupons";
 
+export type CouponChoice = ReturnType<typeof useCouponChoice>;
+
 /** The coupon for an order of this amount, and the field to choose it. */
 export function useCouponChoice(subtotal: number) {
   const text = messages.checkout;
@@ -42,5 +44,5 @@ export function useCouponChoice(subtotal: number) {
       </select>
     </div>
   );
-  return { coupon, field };
+  return { coupon, field, own: coupons.data, usable, choose };
 }

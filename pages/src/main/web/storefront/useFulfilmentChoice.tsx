@@ -11,9 +11,9 @@ import { addressSlot } from "./addressSlot";
 const DELIVERY = "DELIVERY";
 
 /**
- * The fields for pick-up in a store or delivery to an address, and what delivery costs.
+ * Returns the fields for choosing pick-up or delivery, and the cost of the delivery.
  *
- * @param isOpen false if the customer has chosen: there are no fields then
+ * @param isOpen false if the customer has already chosen, in which case there are no fields
  */
 export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number, isOpen = true) {
   const stores = useLoaded<Store[]>(isOpen && isLoggedIn() ? "/api/stores" : undefined).data;
@@ -66,7 +66,10 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, subtotal: number
 const costOfDelivery = (offered: FulfilmentTypes, subtotal: number) =>
   subtotal < (offered.deliveryFreeFrom ?? Infinity) ? (offered.deliveryCost ?? 0) : 0;
 
-/** What delivery adds to each order at this price, because nothing can be collected. */
+/**
+ * Returns the delivery cost for this subtotal if the shop offers no pick-up, so that every order
+ * has to pay it. Otherwise it returns 0.
+ */
 export function useDeliveryCost(subtotal: number): number {
   const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
   return offered && !offered.pickup ? costOfDelivery(offered, subtotal) : 0;

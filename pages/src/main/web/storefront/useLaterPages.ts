@@ -12,8 +12,12 @@ export async function loadLaterPages() {
   }
 }
 
-/** Downloads the code that is not part of the first download, for a part of a page that is.
- * @returns undefined until it has arrived */
+/**
+ * Loads the code that is not in the first download, for a page that is in it but needs a part of
+ * that code.
+ *
+ * @returns undefined until the code has arrived
+ */
 export function useLaterPages(isNeeded = true) {
   useEffect(() => {
     if (isNeeded) void loadLaterPages();

@@ -5,7 +5,6 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { day, instantOf, longDay, minuteOf, money, number, time } from "../../common/format";
-import { titleOf } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -18,11 +17,17 @@ import { OrderLink, shortId } from "../order/OrdersPage";
 import paths from "../paths.json";
 import { CallOffButton, CallOffProgress } from "../release/CallOff";
 import { Rows } from "../Rows";
+import { EarningsLink } from "../reports/EarningsLink";
 import { Section } from "../Section";
 import { text } from "../text";
 import { AllocationState } from "./AllocationsPage";
 import { LeftoverChoice, leftoverOf } from "./LeftoverChoice";
 import { ListEditor } from "./ListEditor";
+import { titleOf } from "../../common/wineTexts";
+import { WriteOff } from "../release/WriteOff";
+import { CaseNotice } from "../stock/CaseNotice";
+import { MessageField } from "./MessageField";
+import { AnnounceLink } from "../announcement/AnnounceLink";
 
 const FIGURES = ["listed", "taken", "wished", "granted", "given", "paid", "free"] as const;
 const COLUMNS = ["quantity", "taken", "wished", "granted", "given"] as const;
@@ -60,6 +65,7 @@ export function AllocationPage({ id }: { id: string }) {
       aside={
         <>
           <AllocationState of={it} />
+          <EarningsLink of={it.id} />
           <Actions
             allocation={it}
             canCallOff={!!event.data && !event.data.calledOff}
@@ -145,6 +151,7 @@ function Summary({ allocation }: { allocation: Allocation }) {
   return (
     <Section title={text.bottles} span={8}>
       <div class="stack">
+        <CaseNotice of={wine} />
         {available !== undefined && <p class="notice danger">{words.short(quantity, available)}</p>}
         {status === "SCHEDULED" && !!totals?.customers && (
           <p class="notice">{words.sentAt(longDay(startsAt), time(startsAt))}</p>
@@ -185,6 +192,7 @@ function Actions({ allocation, canCallOff, reload }: Props & { canCallOff: boole
   };
   return (
     <div class="row push">
+      {isRunning(allocation) && <AnnounceLink sale={allocation.id} />}
       {allocation.status === "SCHEDULED" && (
         <ConfirmButton
           label={words.openNow}
@@ -228,7 +236,7 @@ function Changes({ allocation, reload }: Props) {
   const change = async (fields: Record<string, string>) => {
     const body = {
       ...(fields["endsAt"] !== minuteOf(endsAt) && { endsAt: instantOf(fields["endsAt"]!) }),
-      quantity: Number(fields["quantity"]),
+      ...(Number(fields["quantity"]) !== quantity && { quantity: Number(fields["quantity"]) }),
     };
     await call("PATCH", `/api/events/${id}`, { body });
     await reload();
@@ -252,6 +260,7 @@ function Changes({ allocation, reload }: Props) {
           <Field name="quantity" type="number" min={1} max={999} label={text.bottles} required />
         </Change>
       )}
+      {status !== "ALLOTTING" && status !== "SHORT" && <WriteOff of={id} reload={reload} />}
       <Change
         title={words.chooseLeftover}
         button={text.save}
@@ -264,12 +273,27 @@ function Changes({ allocation, reload }: Props) {
         <LeftoverChoice of={allocation} />
       </Change>
       {isRunning(allocation) && (
+        <Change
+          title={words.changeMessage}
+          button={text.save}
+          done={words.messageSaved}
+          action={async ({ message }) => {
+            await call("PATCH", `/api/events/${id}`, { body: { message: message || null } });
+            await reload();
+          }}
+        >
+          <MessageField value={allocation.message} />
+        </Change>
+      )}
+      {isRunning(allocation) && (
         <Change title={words.change} button={text.save} done={text.saved} action={change}>
           <Field
+            key={quantity}
             name="quantity"
             type="number"
-            min={status === "SHORT" ? 1 : quantity}
+            min={Math.min(1, quantity)}
             label={text.bottles}
+            hint={text.fewerBottlesHint}
             defaultValue={String(quantity)}
             required
           />

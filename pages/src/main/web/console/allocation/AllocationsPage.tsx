@@ -3,18 +3,20 @@ import { now } from "../../common/clock";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { day, instantOf, minuteOf, number, time } from "../../common/format";
-import { titleOf } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { go } from "../../common/router";
 import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import type { Allocation } from "../api";
 import { Board } from "../Board";
-import { WineChoice } from "../release/EventFields";
+import { WineChoice } from "../stock/WineChoice";
+import { amountOf, MoneyField } from "../MoneyField";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
 import { LeftoverChoice, leftoverOf } from "./LeftoverChoice";
+import { titleOf } from "../../common/wineTexts";
+import { MessageField } from "./MessageField";
 
 const A_WEEK = 7 * 86_400_000;
 
@@ -63,17 +65,19 @@ function Plan() {
   const { isBusy, problem, run } = useAction();
   const words = text.allocation;
   const plan = async (fields: Record<string, string>) => {
-    const { name, productId, quantity, price, startsAt, endsAt, leftover } = fields;
+    const { name, productId, quantity, price, startsAt, endsAt, leftover, message } = fields;
     const { id } = await postOnce<SaleEvent>("/api/events", {
       kind: "ALLOCATION",
       name: name || titleOf(await get<Wine>(`/api/products/${productId}`)),
       productId,
       quantity: Number(quantity),
-      ...(price && { price: Number(price) }),
-      // To the minute, so that a repeated request is the same.
+      ...(price && { price: amountOf(price) }),
+      // The time is cut to the minute, so that a repeated request has the same body and keeps its
+      // idempotency key.
       startsAt: instantOf(startsAt || minuteOf(new Date(now()).toISOString())),
       endsAt: instantOf(endsAt!),
       leftover: leftoverOf(leftover!),
+      ...(message && { message }),
     });
     go(`/console/allocations/${id}`);
   };
@@ -89,7 +93,7 @@ function Plan() {
       <p class="soft">{words.planDetail}</p>
       <WineChoice chosen={undefined} />
       <Field name="quantity" type="number" min={1} label={text.bottles} required />
-      <Field name="price" type="number" min={1} label={text.price} hint={text.priceHint} />
+      <MoneyField name="price" min={1} label={text.price} hint={text.priceHint} />
       <Field
         name="endsAt"
         type="datetime-local"
@@ -100,6 +104,7 @@ function Plan() {
       <LeftoverChoice />
       <Field name="startsAt" type="datetime-local" label={words.start} hint={words.startHint} />
       <Field name="name" label={text.name} hint={words.nameHint} maxLength={200} />
+      <MessageField />
       <Failure of={problem} />
       <button class="button primary" aria-disabled={isBusy}>
         {words.next}

@@ -31,7 +31,8 @@ export function LeftoverChoice({ of: allocation }: { of?: Allocation }) {
         name="leftover"
         aria-describedby={`${id}-hint`}
         ref={(select) => {
-          // Not `selected`, which would undo the choice each time the page is updated.
+          // The option is chosen here and not with `selected`, which would undo the user's choice
+          // each time the page is updated.
           for (const it of select?.options ?? []) {
             if (it.defaultSelected !== (it.value === chosen)) it.toggleAttribute("selected");
           }

@@ -7,9 +7,9 @@ import { useAction } from "../../common/useAction";
 import type { Allocation, CheckedRow, ListedShare, SuggestedList } from "../api";
 import { Table } from "../Board";
 import { FileFailure } from "../FileFailure";
-import { FileField } from "../stock/FileField";
-import { textOf } from "../stock/WineFile";
+import { FileImport, type ChosenFile } from "../FileImport";
 import { text } from "../text";
+import { CreateAccounts, ListFromGroup } from "./ListFromCustomers";
 
 const TYPING_PAUSE = 400;
 const CSV = { "Content-Type": "text/csv" };
@@ -18,13 +18,17 @@ const cellOf = (it: string) => (it.includes('"') ? `"${it.replaceAll('"', '""')}
 
 type Props = { allocation: Allocation; shares: ListedShare[]; saved: () => Promise<unknown> };
 
-/** The list as text, pasted, uploaded or suggested. It is checked before anything is sent. */
+/**
+ * Edits the list of customers as text, which staff paste, upload or have suggested. The list is
+ * checked before any offer is sent.
+ */
 export function ListEditor({ allocation, shares, saved }: Props) {
   const path = `/api/events/${allocation.id}/allocations`;
   const [list, setList] = useState(() =>
     shares.flatMap(({ email, quantity }) => (email ? `${email}\t${quantity}` : [])).join("\n"),
   );
-  const checked = useChecked(path, list);
+  const [round, setRound] = useState(0);
+  const checked = useChecked(path, list, round);
   const id = useId();
   const words = text.allocation;
 
@@ -33,6 +37,12 @@ export function ListEditor({ allocation, shares, saved }: Props) {
     const { rows } = await get<SuggestedList>(`${path}/suggestion?${query}`);
     const lines = rows.map((it) => `${it.email}\t${it.quantity}\t${money(it.spent)}`);
     setList([words.suggestedHeader, ...lines].join("\n"));
+  };
+
+  const takeFile = async ({ query, body, headers }: ChosenFile) => {
+    const preview = `${path}/preview?${new URLSearchParams(query)}`;
+    const { rows } = await call<{ rows: CheckedRow[] }>("POST", preview, { body, headers });
+    setList(rows.map(({ email, quantity = "" }) => `${cellOf(email)}\t${quantity}`).join("\n"));
   };
 
   return (
@@ -54,12 +64,15 @@ export function ListEditor({ allocation, shares, saved }: Props) {
             {words.pasteHint}
           </p>
         </div>
-        <FileField
-          accept=".csv,.tsv,.txt,text/csv"
+        <FileImport
+          columnsPath={`${path}/columns`}
           label={words.upload}
           hint={words.uploadHint}
-          onChoose={(file) => void textOf(file).then(setList)}
+          fields={{ email: text.address, quantity: text.bottles }}
+          button={words.useFile}
+          action={takeFile}
         />
+        <ListFromGroup setList={setList} />
         <Change title={words.suggest} button={words.suggestNow} action={suggest}>
           <p class="soft">{words.suggestRule}</p>
           <Field
@@ -84,6 +97,7 @@ export function ListEditor({ allocation, shares, saved }: Props) {
       </div>
       <div class="stack">
         <FileFailure of={checked.problem} />
+        {checked.rows && <CreateAccounts rows={checked.rows} created={() => setRound(round + 1)} />}
         {checked.rows && (
           <Preview allocation={allocation} shares={shares} rows={checked.rows} saved={saved} />
         )}
@@ -92,8 +106,13 @@ export function ListEditor({ allocation, shares, saved }: Props) {
   );
 }
 
-/** Nothing while the answer is about an earlier text, so that no other list is saved than is seen. */
-function useChecked(path: string, list: string) {
+/**
+ * Returns the checked list. It returns nothing while the last response is about an earlier text, so
+ * that staff cannot save a list other than the one they see.
+ *
+ * @param round the same list is checked again when this changes
+ */
+function useChecked(path: string, list: string, round: number) {
   const [answer, setAnswer] = useState<{ of: string; rows?: CheckedRow[]; problem?: Problem }>();
   useEffect(() => {
     if (!list.trim()) return;
@@ -119,7 +138,7 @@ function useChecked(path: string, list: string) {
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [path, list]);
+  }, [path, list, round]);
   return answer?.of === list ? answer : { rows: undefined, problem: undefined };
 }
 
@@ -134,7 +153,8 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
   const dropped = shares.filter((it) => it.email && !listed.has(it.customerId)).length;
   const isOpen = allocation.status === "OPEN";
   const save = async () => {
-    // As JSON, a list that passed the preview can be too large for a request.
+    // The list is sent as text, because as JSON a list that passed the preview could be too large
+    // for a request.
     const body = good.map(({ email, quantity }) => `${cellOf(email)}\t${quantity}`).join("\n");
     await call("PUT", `/api/events/${allocation.id}/allocations`, { body, headers: CSV });
     await saved();

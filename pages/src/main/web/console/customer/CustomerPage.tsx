@@ -1,9 +1,8 @@
 import { useState } from "preact/hooks";
-import type { Order, Wine } from "../../common/api";
+import type { Order } from "../../common/api";
 import { now } from "../../common/clock";
 import { day, deadline, longDay, money, ordinal, time } from "../../common/format";
 import type { Member } from "../../common/member";
-import { titleOf } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import type { CustomerClaim, Mail, Participation } from "../api";
 import { Board } from "../Board";
@@ -14,17 +13,27 @@ import { Section } from "../Section";
 import { Since } from "../Since";
 import { may } from "../staff";
 import { text } from "../text";
+import { CustomerRecord, Unclaimed } from "./CustomerRecord";
 import { OrderForCaller } from "./OrderForCaller";
 import { lookOf, stepsOf, storyOf, verdictOf } from "./story";
+import { useTitles } from "../order/lineTitles";
+import { FormerContact } from "./FormerContact";
+import { UnpaidLimit } from "./UnpaidLimit";
 
 const PACE = 5_000;
 const words = text.customers;
 
-/** All that staff need while a customer is on the phone. */
+/** Everything that staff need to know while a customer is on the phone. */
 export function CustomerPage({ id }: { id: string }) {
-  const { data: member, problem, isAway } = useLoaded<Member>(`/api/users/${id}`, () => PACE);
+  const {
+    data: member,
+    problem,
+    isAway,
+    reload,
+  } = useLoaded<Member>(`/api/users/${id}`, () => PACE);
   const [placed, setPlaced] = useState(0);
   if (!member && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
+  const isUnconfirmed = member && !member.emailConfirmed && !member.unclaimed;
   return (
     <Board
       title={member?.name ?? (problem ? words.noAccount : text.customer)}
@@ -34,20 +43,22 @@ export function CustomerPage({ id }: { id: string }) {
             <span>{member.email}</span>
             {member.grade === "VIP" && <span class="badge">VIP</span>}
             {member.adult && <span class="badge success">{words.adult}</span>}
-            {!member.emailConfirmed && <span class="badge warning">{words.unconfirmed}</span>}
+            {isUnconfirmed && <span class="badge warning">{words.unconfirmed}</span>}
           </>
         )
       }
     >
-      {member && !member.emailConfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
+      {isUnconfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
+      {member?.unclaimed && <Unclaimed of={member} />}
+      {problem && <FormerContact of={id} />}
       <Events of={id} />
-      {member?.emailConfirmed && (
-        <OrderForCaller customer={member} onPlaced={() => setPlaced(placed + 1)} />
-      )}
+      {member && <CustomerRecord of={member} reload={reload} />}
       <Rows<Order>
-        // Drawn anew, or the order that was just placed would wait behind "+1".
+        // A new key renders the list afresh. Otherwise the order that was just placed would wait
+        // behind the "+1" button.
         key={placed}
         title={text.areas.orders}
+        span={member?.emailConfirmed ? 8 : 12}
         path={`/api/customers/${id}/orders?size=10`}
         idOf={({ id }) => id}
         columns={[
@@ -75,6 +86,9 @@ export function CustomerPage({ id }: { id: string }) {
         none={words.noOrders}
         isPaged
       />
+      {member?.emailConfirmed && (
+        <OrderForCaller customer={member} onPlaced={() => setPlaced(placed + 1)} />
+      )}
       {member && (
         <Rows<Mail>
           title={text.mails}
@@ -89,16 +103,16 @@ export function CustomerPage({ id }: { id: string }) {
         />
       )}
       <Coupons of={id} />
+      {member && <UnpaidLimit of={id} />}
     </Board>
   );
 }
 
-/** An order that never had its bottles does not have their names. */
-function Line({ of: { name, productId, quantity } }: { of: Order["lines"][number] }) {
-  const { data: wine } = useLoaded<Wine>(name ? undefined : `/api/products/${productId}`);
+function Line({ of: line }: { of: Order["lines"][number] }) {
+  const titleOf = useTitles([line]);
   return (
     <div>
-      {name ?? (wine ? titleOf(wine) : text.wine)} × {quantity}
+      {titleOf(line) || text.wine} × {line.quantity}
     </div>
   );
 }

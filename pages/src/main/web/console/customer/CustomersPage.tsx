@@ -10,23 +10,34 @@ import { OrderLink, winesOf } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { Since } from "../Since";
-import { may } from "../staff";
 import { text } from "../text";
 import { CustomerLink } from "./CustomerLink";
+import { CustomerList, ListFilters } from "./CustomerList";
+import { useGroups } from "./groups";
 
 const words = text.customers;
 
-/** Of each of the two searches. */
+/** The most results that each of the two searches returns. */
 const FOUND_MAX = 20;
 
-/** One search for whatever a caller names: an account, a delivery, or an order. */
+/** Lists the customers, and searches accounts, deliveries and orders for whatever detail a caller gives. */
 export function CustomersPage() {
   const [query] = useQuery();
   const q = query.get("q")?.trim().slice(0, 200);
+  const groups = useGroups();
   return (
     <Board title={text.areas.customers}>
-      <SearchForm label={text.find} hint={words.hint} />
-      {q ? <Found key={q} q={q} /> : <p class="soft">{words.howToFind}</p>}
+      <SearchForm label={text.find} hint={words.hint}>
+        {!q && <ListFilters groups={groups.data ?? []} />}
+      </SearchForm>
+      {q ? (
+        <Found key={q} q={q} />
+      ) : (
+        <>
+          <p class="soft">{words.howToFind}</p>
+          <CustomerList groups={groups} />
+        </>
+      )}
     </Board>
   );
 }
@@ -36,7 +47,8 @@ function Found({ q }: { q: string }) {
   const ordersPath = `/api/orders?scope=all&size=10&${search}`;
   const accounts = useLoaded<Member[]>(`/api/users/search?${search}`);
   const recipients = useLoaded<FoundCustomer[]>(`/api/customers?${search}`);
-  // This search reads all orders, so it is left out for the name or address of a customer.
+  // The search for orders reads all orders, so it is skipped if the text is a customer's name or
+  // email address.
   const mayBeOrder = !q.includes("@") && (/\d/.test(q) || accounts.data?.length === 0);
   const orders = useLoaded<PageOf<Order>>(mayBeOrder ? ordersPath : undefined);
   const asked = mayBeOrder ? [accounts, recipients, orders] : [accounts, recipients];
@@ -97,7 +109,7 @@ function Found({ q }: { q: string }) {
             { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
           ]}
           none={text.noOrders}
-          aside={may("orders") && <a href={`/console/orders?${search}`}>{text.all}</a>}
+          aside={<a href={`/console/orders?${search}`}>{text.all}</a>}
         />
       )}
     </>

@@ -4,7 +4,6 @@ import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { money } from "../../common/format";
 import type { Member } from "../../common/member";
-import { titleOf } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -12,12 +11,13 @@ import { OrderLink } from "../order/OrdersPage";
 import { Section } from "../Section";
 import { text } from "../text";
 import { storyOf } from "./story";
+import { titleOf } from "../../common/wineTexts";
 
 const words = text.customers;
 
 type Line = { wine: Wine; quantity: number };
 
-/** Sets wine aside for a customer who calls. The customer pays in the shop's own pages. */
+/** Places an order for a customer who calls. The customer then pays on the shop's own pages. */
 export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPlaced: () => void }) {
   const [typed, setTyped] = useState("");
   const [lines, setLines] = useState<Line[]>([]);
@@ -100,9 +100,9 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
 
 function Wines({ q, choose }: { q: string; choose: (wine: Wine) => void }) {
   const { data } = useLoaded<PageOf<Wine>>(
-    `/api/products?${new URLSearchParams({ q, size: "6" })}`,
+    `/api/products?${new URLSearchParams({ q, forSale: "true", size: "10" })}`,
   );
-  const wines = data?.content.filter(({ forSale }) => forSale !== false);
+  const wines = data?.content;
   return wines?.length === 0 ? (
     <p class="soft">{text.noWines}</p>
   ) : (
@@ -114,16 +114,23 @@ function Wines({ q, choose }: { q: string; choose: (wine: Wine) => void }) {
           </button>{" "}
           <span class="soft">{words.priceAndStock(money(wine.price), wine.available)}</span>
         </li>
-      ))}
+      ))}{" "}
+      {data && data.page.totalElements > data.content.length && (
+        <li class="soft">{text.firstOfWines(data.content.length, data.page.totalElements)}</li>
+      )}
     </ul>
   );
 }
 
-/** @param change without a line to remove it */
+/**
+ * Edits one line of the order.
+ *
+ * @param change is called without a line to remove this one
+ */
 function LineField({ line, change }: { line: Line; change: (...next: Line[]) => void }) {
   const { wine, quantity } = line;
   const own = useRef<HTMLDivElement>(null);
-  // The button that has added this line is gone.
+  // The button that added this line has been removed, so the line's field takes the focus.
   useEffect(() => own.current!.querySelector("input")!.focus(), []);
   return (
     <div class="row" ref={own}>

@@ -11,12 +11,19 @@ const words = text.customers;
 const ENDED = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
 const UNPAID = ["PENDING", "RESERVED", "NOTPAYED", "PAYING"];
 
-export const lookOf = ({ status, refunded }: Order) =>
-  ENDED.includes(status) || refunded ? "ended" : UNPAID.includes(status) ? "warning" : "success";
+export const lookOf = ({ status, refunded, hold }: Order) =>
+  ENDED.includes(status) || refunded || hold === "CHARGEBACK"
+    ? "ended"
+    : UNPAID.includes(status)
+      ? "warning"
+      : "success";
 
 export function storyOf(order: Order): string {
   if (order.refunded) return words.refunded;
-  if (order.hold && ["PREPARING", "READY"].includes(order.status)) {
+  if (
+    order.hold &&
+    (order.hold === "CHARGEBACK" || ["PREPARING", "READY"].includes(order.status))
+  ) {
     return text.holdReasons[order.hold];
   }
   switch (order.status) {
@@ -44,12 +51,12 @@ export function storyOf(order: Order): string {
   }
 }
 
-/** With the day if it is not that of the opening. */
+/** Formats a time, and adds the date if it is not on the day on which the sale opened. */
 const during = ({ opensAt }: Participation, at: string, format = seconds) =>
   isSameDay(at, opensAt) ? format(at) : `${day(at)} ${format(at)}`;
 
 function storyOfAttempt(event: Participation, { result, at, position, lastSoldAt }: Attempt) {
-  // In a rush, the same second has winners and losers.
+  // In a rush, one second has both winners and losers, so the time then needs its milliseconds.
   const format = lastSoldAt && seconds(lastSoldAt) === seconds(at) ? milliseconds : seconds;
   const came = during(event, at, format);
   switch (result) {

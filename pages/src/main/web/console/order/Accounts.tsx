@@ -5,10 +5,15 @@ import { download } from "../download";
 import { Section } from "../Section";
 import { text } from "../text";
 
-/** From this day on, the month to be closed is the present one. */
+/**
+ * From this day of the month on, the form suggests the current month instead of the previous one.
+ */
 const CLOSING_FROM = 25;
 
-/** The files of a period; at first of the month that is to be closed. */
+/**
+ * Downloads the accounting files of a period. The form starts with the month whose books are due to
+ * be closed.
+ */
 export function Accounts() {
   const { isBusy, problem, run } = useAction();
   const today = new Date();

@@ -1,13 +1,34 @@
 import { delivery } from "../../messages/delivery";
 import { placeIn } from "../../common/address";
-import type { Order } from "../../common/api";
+import type { Order, Store } from "../../common/api";
 import { day, time } from "../../common/format";
+import { language } from "../../common/language";
+import { CustomerName } from "../customer/CustomerName";
 import { text } from "../text";
+import { shortId } from "./OrdersPage";
 
-/** Where an order goes, with all that its label needs. */
-export function Destination({ order }: { order: Order }) {
+/** The store in which an order is ready, or else the one that its customer has chosen. */
+export const storeOf = ({ pickup, fulfilment }: Order, stores: Store[] | undefined) =>
+  stores?.find(({ id }) => id === (pickup?.storeId ?? fulfilment?.storeId));
+
+type Props = { order: Order; stores?: Store[] | undefined };
+
+/** Where an order goes: the address with all that a label needs, or who picks it up in which store. */
+export function Destination({ order, stores }: Props) {
   const { fulfilment, addressChangedAt: changedAt, status } = order;
-  if (!fulfilment?.address) return <>{fulfilment ? text.pickup : "–"}</>;
+  if (!fulfilment?.address) {
+    const store = storeOf(order, stores);
+    return (
+      <div class="destination">
+        <div>
+          <CustomerName id={order.customerId} />
+        </div>
+        <div>
+          {store ? text.pickupIn(store.name[language]) : fulfilment ? text.pickup : text.notChosen}
+        </div>
+      </div>
+    );
+  }
   const { address, note } = fulfilment;
   return (
     <div class="destination">
@@ -16,6 +37,7 @@ export function Destination({ order }: { order: Order }) {
       </div>
       <div>{placeIn(address)}</div>
       {note && <div class="soft">{delivery.noted(note)}</div>}
+      {order.boxId && <span class="badge">{text.boxOf(shortId(order.boxId))}</span>}
       {changedAt && status === "PREPARING" && (
         <span class="badge warning">
           {text.addressChanged(`${day(changedAt)} ${time(changedAt)}`)}

@@ -1,8 +1,16 @@
 import { useState } from "preact/hooks";
-import type { FulfilmentTypes, Order, OrderStatus, Shipment, Store } from "../../common/api";
+import type {
+  FulfilmentTypes,
+  Order,
+  OrderStatus,
+  Shipment,
+  Store,
+  Withdrawal,
+} from "../../common/api";
 import { Change } from "../../common/Change";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { Field } from "../../common/Field";
+import { instantOf, minuteOf } from "../../common/format";
 import { language } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
@@ -12,14 +20,18 @@ import paths from "../paths.json";
 import { has } from "../staff";
 import { text } from "../text";
 import { CarrierField } from "./CarrierField";
-import { RefundForm } from "./Refunds";
+import { RefundForm } from "./RefundForm";
+import { ReplacementForm } from "./Replacements";
 import { CustomerMessage, Reason } from "../Board";
 
-const PAID: OrderStatus[] = ["PREPARING", "READY", "COLLECTED", "SHIPPING", "DELIVERED"];
+export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
+const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
+
+type Props = { order: Order; withdrawals: Withdrawal[]; reload: () => Promise<void> };
 
 /** Actions for an order after the saga's decision. */
-export function OrderActions({ order, reload }: { order: Order; reload: () => Promise<void> }) {
-  // Most forms are gone once they were sent, so they cannot say it themselves.
+export function OrderActions({ order, withdrawals, reload }: Props) {
+  // The confirmation is shown here, because most forms disappear once they have been sent.
   const [isSaved, setSaved] = useState(false);
   const post = (action: string) => async (body: unknown) => {
     setSaved(false);
@@ -27,15 +39,26 @@ export function OrderActions({ order, reload }: { order: Order; reload: () => Pr
     await reload();
     setSaved(true);
   };
-  const ship = ({ more, ...first }: Record<string, string>) =>
+  const ship = ({ more, isShared, ...first }: Record<string, string>) =>
     post("shipment")({
       ...first,
+      refuseUsedNumbers: !isShared,
       moreTrackingNumbers: more!.split("\n").filter((it) => it.trim()),
     });
-  const unpack = async () => {
-    await call("DELETE", `/api/orders/${order.id}/packing`);
+  const undo = (step: string) => async () => {
+    await call("DELETE", `/api/orders/${order.id}/${step}`);
     await reload();
   };
+  const giveMoreTime = async ({ until }: Record<string, string>) => {
+    await call("PUT", `/api/orders/${order.id}/deadline`, { body: { until: instantOf(until!) } });
+    await reload();
+  };
+  const dueAt =
+    order.status === "READY"
+      ? order.pickup?.collectBy
+      : order.status === "NOTPAYED"
+        ? order.paymentDueAt
+        : undefined;
   const isPaid = order.status === "PREPARING";
   const offered = useLoaded<FulfilmentTypes>(
     isPaid && !order.fulfilment ? "/api/fulfilment" : undefined,
@@ -51,6 +74,15 @@ export function OrderActions({ order, reload }: { order: Order; reload: () => Pr
         </a>
       )}
       <p role="status">{isSaved && text.saved}</p>
+      {mayGiveOut && order.contentsChangedAt && (
+        <Change
+          title={text.confirmContents}
+          button={text.contentsAreRight}
+          action={post("packing")}
+        >
+          <p>{text.contentsChanged}</p>
+        </Change>
+      )}
       {mayGiveOut && order.status === "PREPARING" && !isSent && (
         <Change title={text.makeReady} button={text.readyNow} action={post("readiness")}>
           <StoreChoice of={order} />
@@ -65,13 +97,13 @@ export function OrderActions({ order, reload }: { order: Order; reload: () => Pr
       {(isSent || (!isCollected && offered?.delivery)) && hasOpenAddress(order) && (
         <ChangeAddress order={order} reload={reload} isForStaff />
       )}
-      {mayGiveOut && isPaid && isSent && !order.packedAt && (
+      {mayGiveOut && isPaid && isSent && !order.packedAt && !order.contentsChangedAt && (
         <Change title={text.pack} button={text.packNow} action={post("packing")}>
           <p>{text.packDetail}</p>
         </Change>
       )}
       {has("CELLAR") && isPaid && order.packedAt && (
-        <Change title={text.unpack} button={text.unpackNow} action={unpack}>
+        <Change title={text.unpack} button={text.unpackNow} action={undo("packing")}>
           <p>{text.unpackDetail}</p>
         </Change>
       )}
@@ -90,8 +122,50 @@ export function OrderActions({ order, reload }: { order: Order; reload: () => Pr
           <p>{text.deliverDetail}</p>
         </Change>
       )}
-      {has("SUPPORT") && PAID.includes(order.status) && order.hold !== "DISPUTE" && (
-        <RefundForm order={order} reload={reload} />
+      {has("CELLAR") && order.status === "SHIPPING" && !order.refunded && (
+        <Change title={text.undoShipment} button={text.undoShipmentNow} action={undo("shipment")}>
+          <p>{text.undoShipmentDetail}</p>
+        </Change>
+      )}
+      {has("CELLAR") && order.status === "DELIVERED" && (
+        <Change title={text.undoDelivery} button={text.undoDeliveryNow} action={undo("delivery")}>
+          <p>{text.undoDeliveryDetail}</p>
+        </Change>
+      )}
+      {has("CELLAR") && order.status === "READY" && (
+        <Change
+          title={text.undoReadiness}
+          button={text.undoReadinessNow}
+          action={undo("readiness")}
+        >
+          <p>{text.undoReadinessDetail}</p>
+        </Change>
+      )}
+      {has("SUPPORT") &&
+        PAID.includes(order.status) &&
+        order.hold !== "DISPUTE" &&
+        order.hold !== "IN_DOUBT" && (
+          <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
+        )}
+      {has("SUPPORT") && GONE_OUT.includes(order.status) && !order.hold && !order.refunded && (
+        <ReplacementForm order={order} reload={reload} />
+      )}
+      {dueAt && (
+        <Change
+          title={order.status === "READY" ? text.moreTimeToCollect : text.moreTimeToPay}
+          button={text.saveDeadline}
+          done={text.saved}
+          action={giveMoreTime}
+        >
+          <Field
+            name="until"
+            type="datetime-local"
+            label={text.newDeadline}
+            min={minuteOf(dueAt)}
+            defaultValue={minuteOf(dueAt)}
+            required
+          />
+        </Change>
       )}
       {has("SUPPORT") && ["NOTPAYED", "PREPARING", "READY"].includes(order.status) && (
         <Change
@@ -129,14 +203,20 @@ function ShipmentFields({ of: shipment }: { of?: Shipment | undefined }) {
           {text.oneEachLine}
         </p>
       </div>
+      <label class="check">
+        <input type="checkbox" name="isShared" />
+        <span>{text.numberIsShared}</span>
+      </label>
     </>
   );
 }
 
-/** The store where the order is ready: the customer's choice, unless staff choose another. Orders of
- * releases have none. */
+/**
+ * Chooses the store in which the order is ready. The default is the customer's choice, which orders
+ * of releases do not have.
+ */
 function StoreChoice({ of: order }: { of: Order }) {
-  const stores = useLoaded<Store[]>("/api/stores").data;
+  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
   if (!stores) return null;
   return (
     <div class="field">

@@ -1,5 +1,5 @@
-import type { Order, Refund } from "../../common/api";
-import { milliseconds, seconds, money } from "../../common/format";
+import type { Order, Refund, Store, Withdrawals } from "../../common/api";
+import { day, milliseconds, seconds, time } from "../../common/format";
 import type { Member } from "../../common/member";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
@@ -10,32 +10,53 @@ import { Since } from "../Since";
 import { Section } from "../Section";
 import { may } from "../staff";
 import { text } from "../text";
+import { Bill } from "./Bill";
 import { Destination } from "./Destination";
 import { Disputes } from "./Disputes";
-import { OrderActions } from "./OrderActions";
-import { shortId, waitsFor, winesOf } from "./OrdersPage";
+import { GONE_OUT, OrderActions } from "./OrderActions";
+import { OrderLink, shortId } from "./OrdersPage";
 import { Refunds } from "./Refunds";
+import { Replacements } from "./Replacements";
+import { Returns } from "./Returns";
 import { SagaActions } from "./SagaActions";
+import { waitsFor } from "./SagasPage";
 import { Track } from "./Track";
 import { Board, Table } from "../Board";
+import { FormerContact } from "../customer/FormerContact";
+import { boxPathOf, type Box } from "../packing/box";
+import { BoxOrders } from "../packing/BoxOrders";
 
 const PACE = 3_000;
+const SLOW_PACE = 10_000;
 
-/** An order with its saga, the reason why it is stuck, and possible actions. */
+/** An order with its lines, its money, its customer and the actions that staff can take.
+ * Administrators can also unfold the steps and messages of its saga. */
 export function OrderPage({ id }: { id: string }) {
-  const saga = useLoaded<Saga>(may("orders") ? `/api/sagas/${id}` : undefined, () => PACE);
+  const saga = useLoaded<Saga>(may("sagas") ? `/api/sagas/${id}` : undefined, () => PACE);
   const order = useLoaded<Order>(`/api/orders/${id}`, () => PACE);
   const refunds = useLoaded<Refund[]>(`/api/orders/${id}/refunds?all=true`, () => PACE);
+  const hasLeft = order.data && GONE_OUT.includes(order.data.status);
+  const returns = useLoaded<Withdrawals>(
+    hasLeft ? `/api/orders/${id}/withdrawals` : undefined,
+    () => SLOW_PACE,
+  );
+  const replacements = useLoaded<Order[]>(
+    hasLeft ? `/api/orders/${id}/replacements` : undefined,
+    () => SLOW_PACE,
+  );
+  const withdrawals = returns.data?.withdrawals ?? [];
   const it = saga.data;
   if (saga.problem || order.problem) {
     return <Board title={text.noSuchOrder} />;
   }
-  if (!order.data || (may("orders") && !it)) {
+  if (!order.data || (may("sagas") && !it)) {
     return <main id="main" class="page" aria-busy="true" />;
   }
 
   const reload = async () =>
-    void (await Promise.all([saga, order, refunds].map((loaded) => loaded.reload())));
+    void (await Promise.all(
+      [saga, order, refunds, returns, replacements].map((loaded) => loaded.reload()),
+    ));
   const hasCoupon = order.data.couponCode !== undefined;
   const title = it?.stuckReason
     ? text.orderWaits(shortId(id), it.paused ? undefined : waitsFor(it))
@@ -53,25 +74,34 @@ export function OrderPage({ id }: { id: string }) {
           {order.data.packedAt && order.data.status === "PREPARING" && (
             <span class="badge">{text.packed}</span>
           )}
+          {order.data.contentsChangedAt && (
+            <span class="badge warning">{text.contentsChangedBadge}</span>
+          )}
           {order.data.reason && <span class="badge ended">{text.reasons[order.data.reason]}</span>}
         </>
       }
     >
-      {it && <Track saga={it} hasCoupon={hasCoupon} />}
+      <Bill order={order.data} refunds={refunds.data ?? []} />
+      <Facts order={order.data} />
       {it?.stuckReason && <WhyStuck saga={it} />}
-      <Facts order={order.data} saga={it} span={it?.stuckReason ? 5 : 12} />
       {may("payments") && <Disputes order={order.data} />}
-      {it?.log && (
-        <Section title={text.log} span={7} aside={<span class="soft">{text.newestFirst}</span>}>
-          <Log entries={it.log} />
-        </Section>
-      )}
+      <Returns withdrawals={withdrawals} reload={reload} />
       <Refunds refunds={refunds.data ?? []} reload={reload} />
-      <Section title={text.whatYouCanDo} span={5}>
-        <OrderActions order={order.data} reload={reload} />
+      <Replacements orders={replacements.data ?? []} />
+      <Section title={text.whatYouCanDo} span={it?.stuckReason ? 5 : 7}>
+        <OrderActions order={order.data} withdrawals={withdrawals} reload={reload} />
         {it && <SagaActions saga={it} hasCoupon={hasCoupon} reload={reload} />}
         {hasEnded(order.data, it) && <p class="soft">{text.orderEnded}</p>}
       </Section>
+      {it && (
+        <details class="technical">
+          <summary>{text.sagaDetails}</summary>
+          <div class="stack wide">
+            <Track saga={it} hasCoupon={hasCoupon} />
+            {it.log && <Log entries={it.log} />}
+          </div>
+        </details>
+      )}
     </Board>
   );
 }
@@ -80,14 +110,18 @@ const hasEnded = ({ status }: Order, saga: Saga | undefined) =>
   ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status) &&
   (!saga || saga.state === "ORDER_CANCELED");
 
-function Facts({ order, saga, span }: { order: Order; saga: Saga | undefined; span: number }) {
-  const { data: customer } = useLoaded<Member>(
+function Facts({ order }: { order: Order }) {
+  const stores = useLoaded<Store[]>(
+    order.fulfilment?.address ? undefined : "/api/stores?all=true",
+  ).data;
+  const { data: box } = useLoaded<Box>(boxPathOf(order), () => PACE);
+  const { data: customer, problem: isGone } = useLoaded<Member>(
     order.customerId && `/api/users/${order.customerId}`,
   );
   return (
     <Section
       title={text.theOrder}
-      span={span}
+      span={5}
       aside={
         may("customers") &&
         order.customerId && (
@@ -95,17 +129,26 @@ function Facts({ order, saga, span }: { order: Order; saga: Saga | undefined; sp
         )
       }
     >
-      <dl class="facts">
+      {isGone && order.customerId && may("customers") && <FormerContact of={order.customerId} />}
+      {box && <BoxOrders of={box} />}
+      <dl class="facts wrapped">
         {customer && (
           <Fact name={text.customer}>
             {customer.name}, {customer.email}
           </Fact>
         )}
+        {order.replaces && (
+          <Fact name={text.replaces}>
+            <OrderLink id={order.replaces} />
+          </Fact>
+        )}
         {order.placedBy && <Fact name={text.customers.takenBy}>{order.placedBy}</Fact>}
-        <Fact name={text.wine}>{winesOf(saga ?? order)}</Fact>
-        {order.fulfilment && (
+        <Fact name={text.placed}>
+          {day(order.placedAt)}, {time(order.placedAt)}
+        </Fact>
+        {(order.fulfilment || order.pickup) && (
           <Fact name={text.goesTo}>
-            <Destination order={order} />
+            <Destination order={order} stores={stores} />
           </Fact>
         )}
         {order.shipment && (
@@ -116,13 +159,6 @@ function Facts({ order, saga, span }: { order: Order; saga: Saga | undefined; sp
         {order.cancellationNote && <Fact name={text.reason}>{order.cancellationNote}</Fact>}
         {order.cancellationMessage && (
           <Fact name={text.forCustomer}>{order.cancellationMessage}</Fact>
-        )}
-        <Fact name={text.total}>{money(order.total)}</Fact>
-        {!!order.deliveryCost && <Fact name={text.delivery}>{money(order.deliveryCost)}</Fact>}
-        {order.couponCode && (
-          <Fact name={text.coupon}>
-            <code>{order.couponCode}</code>
-          </Fact>
         )}
         {may("mails") && (
           <Fact name={text.mails}>
@@ -149,9 +185,12 @@ function WhyStuck({ saga }: { saga: Saga }) {
         </p>
       )}
       {saga.state.startsWith("ROLLBACK") && <p>{text.beingCancelled}</p>}
-      <p class="soft" lang="en">
-        {saga.stuckReason}
-      </p>
+      <details>
+        <summary>{text.messageSent}</summary>
+        <p class="soft" lang="en">
+          {saga.stuckReason}
+        </p>
+      </details>
       <Runbook section="a-saga-is-stuck" />
     </Section>
   );

@@ -1,13 +1,15 @@
-import type { Reason } from "../../common/api";
-import { number } from "../../common/format";
-import { useQuery } from "../../common/router";
+import type { Order } from "../../common/api";
+import { money } from "../../common/format";
 import { SearchForm, Select } from "../../common/SearchForm";
-import type { Saga, SagaState } from "../api";
-import { Rows, type Column } from "../Rows";
+import type { Saga } from "../api";
+import { CustomerName } from "../customer/CustomerName";
+import { Rows } from "../Rows";
 import { text } from "../text";
 import { Since } from "../Since";
 import { Board } from "../Board";
+import { OrderState } from "./OrderState";
 import { useOrderSearch } from "./useOrderSearch";
+import { useTitles } from "./lineTitles";
 
 /** The last eight characters of an order's id, as customers see it. */
 export const shortId = (id: string) =>
@@ -17,13 +19,16 @@ export const shortId = (id: string) =>
     .toUpperCase()
     .replace(/(.{4})/, "$1 ");
 
-export const winesOf = ({ lines }: { lines: Saga["lines"] }) =>
-  lines
-    .map(
-      ({ name, productId, quantity, left = quantity }) =>
-        `${name ?? shortId(productId)} × ${left}${left < quantity ? ` (${text.ordered(quantity)})` : ""}`,
-    )
-    .join(", ") || "–";
+function Wines({ lines }: { lines: Saga["lines"] }) {
+  const titleOf = useTitles(lines);
+  const texts = lines.map((line) => {
+    const { productId, quantity, left = quantity } = line;
+    return `${titleOf(line) || shortId(productId)} × ${left}${left < quantity ? ` (${text.ordered(quantity)})` : ""}`;
+  });
+  return <>{texts.join(", ") || "–"}</>;
+}
+
+export const winesOf = ({ lines }: { lines: Saga["lines"] }) => <Wines lines={lines} />;
 
 export const OrderLink = ({ id }: { id: string }) => (
   <a href={`/console/orders/${id}`}>
@@ -31,85 +36,29 @@ export const OrderLink = ({ id }: { id: string }) => (
   </a>
 );
 
-const ORDER: Column<Saga>[] = [
-  { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
-  { title: text.wine, cell: winesOf },
-];
-
-/** The service that has to reply to the pending command. */
-export const waitsFor = ({ pendingCommand }: Saga) =>
-  pendingCommand
-    ? pendingCommand.step === "apply-coupon"
-      ? "coupon-service"
-      : "product-service"
-    : "order-service";
-
-export const Stuck = ({ span }: { span: number }) => (
-  <Rows<Saga>
-    title={text.stuckOrders}
-    span={span}
-    path="/api/sagas?stuck=true&size=5"
-    idOf={({ orderId }) => orderId}
-    columns={[
-      ...ORDER,
-      {
-        title: text.waitsFor,
-        cell: (saga) =>
-          saga.paused ? text.paused : `${waitsFor(saga)}: ${text.states[saga.state]}`,
-      },
-      { title: text.since, cell: ({ since }) => <Since at={since} />, isAmount: true },
-      {
-        title: text.asked,
-        cell: ({ pendingCommand }) => number(pendingCommand?.attempts ?? 0),
-        isAmount: true,
-      },
-    ]}
-    none={text.noneStuck}
-    aside={<a href="/console/orders?stuck=true">{text.all}</a>}
-  />
-);
-
+/** The orders of all customers, newest first. */
 export function OrdersPage() {
-  const [query] = useQuery();
-  const search = useOrderSearch(["state", "reason", "stuck"], { size: "25" });
+  const search = useOrderSearch(["status"], { scope: "all", newestFirst: "true", size: "25" });
   return (
     <Board title={text.areas.orders}>
       <SearchForm label={text.find} hint={text.findOrder}>
         <Select
-          name="state"
+          name="status"
           label={text.state}
-          options={[["", text.anyState], ...(Object.entries(text.states) as [SagaState, string][])]}
+          options={[["", text.anyState], ...Object.entries(text.orderStates)]}
         />
-        <Select
-          name="reason"
-          label={text.reason}
-          options={[["", text.anyReason], ...(Object.entries(text.reasons) as [Reason, string][])]}
-        />
-        <label class="check">
-          <input type="checkbox" name="stuck" value="true" checked={query.has("stuck")} />
-          <span>{text.onlyStuck}</span>
-        </label>
       </SearchForm>
-      <Rows<Saga>
-        title={text.areas.orders}
-        path={`/api/sagas?${search}`}
-        idOf={({ orderId }) => orderId}
+      <Rows<Order>
+        title={text.newestOrders}
+        path={`/api/orders?${search}`}
+        idOf={({ id }) => id}
         columns={[
-          ...ORDER,
-          {
-            title: text.state,
-            cell: (saga) => (
-              <>
-                <span class={`badge ${lookOf(saga)}`}>{text.states[saga.state]}</span>
-                {saga.reason && <span class="soft"> {text.reasons[saga.reason]}</span>}
-              </>
-            ),
-          },
-          {
-            title: text.placed,
-            cell: ({ createdAt }) => <Since at={createdAt} />,
-            isAmount: true,
-          },
+          { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
+          { title: text.customer, cell: ({ customerId }) => <CustomerName id={customerId} /> },
+          { title: text.wine, cell: winesOf },
+          { title: text.state, cell: (order) => <OrderState of={order} /> },
+          { title: text.total, cell: ({ total }) => total > 0 && money(total), isAmount: true },
+          { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
         ]}
         none={text.noOrders}
         isPaged
@@ -117,12 +66,3 @@ export function OrdersPage() {
     </Board>
   );
 }
-
-const lookOf = ({ stuckReason, state }: Saga) =>
-  stuckReason
-    ? "warning"
-    : state === "ORDER_PAID"
-      ? "success"
-      : state === "ORDER_CANCELED"
-        ? "ended"
-        : "";

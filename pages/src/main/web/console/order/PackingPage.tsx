@@ -1,5 +1,5 @@
-import { useState } from "preact/hooks";
-import type { FulfilmentTypes, Order, OrderStatus } from "../../common/api";
+import { useRef, useState } from "preact/hooks";
+import type { FulfilmentTypes, Order, OrderStatus, Store } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { fieldsOf } from "../../common/Field";
@@ -25,8 +25,10 @@ import { useOrderSearch } from "./useOrderSearch";
 
 const STATES: OrderStatus[] = ["PREPARING", "READY", "SHIPPING", "DELIVERED", "CANCELLED"];
 
-/** Paid orders, oldest first. Many can be marked as shipped at once, those to be collected one by
- * one. */
+/**
+ * Lists the paid orders, oldest first. Deliveries can be marked as shipped together, and pick-ups
+ * are marked as ready one by one.
+ */
 export function PackingPage() {
   const [query] = useQuery();
   const [numbers, setNumbers] = useState<Record<string, string[]>>({});
@@ -34,6 +36,9 @@ export function PackingPage() {
   const [done, setDone] = useState("");
   const [refusals, setRefusals] = useState<Record<string, Problem>>({});
   const { isBusy, problem, run } = useAction();
+  // The rows of one box share their tracking numbers, which are sent for the first of these rows.
+  const firstOfBox = useRef<Record<string, string>>({}).current;
+  const keyOf = ({ id, boxId }: Order) => (boxId ? (firstOfBox[boxId] ??= id) : id);
   const status = (query.get("status") ?? "PREPARING") as OrderStatus;
   const search = useOrderSearch([], {
     scope: "all",
@@ -41,6 +46,7 @@ export function PackingPage() {
     ...(status === "SHIPPING" && { refunded: "false" }),
   });
   const isPickupOnly = useLoaded<FulfilmentTypes>("/api/fulfilment").data?.delivery === false;
+  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
   const parcels = Object.entries(numbers)
     .map(([id, typed]) => [id, typed.filter((number) => number.trim())] as const)
     .filter(([, typed]) => typed.length > 0);
@@ -49,7 +55,10 @@ export function PackingPage() {
     const order = await call<Order>("POST", `/api/orders/${id}/${action}`, { body });
     setChanged((before) => ({ ...before, [id]: order }));
   };
-  /** An order that is refused is named, and does not stop the others. */
+  /**
+   * Runs an action for one order. If it is refused, the page names the order and continues with the
+   * others.
+   */
   const attempt = async (id: string, action: () => Promise<unknown>) => {
     try {
       await action();
@@ -70,7 +79,7 @@ export function PackingPage() {
     void run(async () => {
       let shipped = 0;
       for (const [id, [trackingNumber, ...moreTrackingNumbers]] of parcels) {
-        const body = { carrier, trackingNumber, moreTrackingNumbers };
+        const body = { carrier, trackingNumber, moreTrackingNumbers, refuseUsedNumbers: true };
         if (await attempt(id, () => retryWhenLimited(() => post(id, "shipment", body)))) {
           setNumbers(({ [id]: _, ...rest }) => rest);
           shipped++;
@@ -92,7 +101,9 @@ export function PackingPage() {
               {text.checkBottles}
             </a>
           )}
-          {row.packedAt ? (
+          {order.contentsChangedAt ? (
+            <span class="badge warning">{text.contentsChangedBadge}</span>
+          ) : row.packedAt ? (
             <span class="badge success">{text.packed}</span>
           ) : (
             has("CELLAR") &&
@@ -128,7 +139,7 @@ export function PackingPage() {
         columns={[
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
           { title: text.wine, cell: winesOf },
-          { title: text.goesTo, cell: (row) => <Destination order={row} /> },
+          { title: text.goesTo, cell: (row) => <Destination order={row} stores={stores} /> },
           ...(status === "PREPARING" ? [packing] : []),
           { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
           {
@@ -153,8 +164,8 @@ export function PackingPage() {
               ) : (
                 <TrackingNumbers
                   of={id}
-                  numbers={numbers[id] ?? [""]}
-                  onChange={(typed) => setNumbers({ ...numbers, [id]: typed })}
+                  numbers={numbers[keyOf(row)] ?? [""]}
+                  onChange={(typed) => setNumbers({ ...numbers, [keyOf(row)]: typed })}
                 />
               );
             },
@@ -211,13 +222,21 @@ export function PackingPage() {
   );
 }
 
-const isToPack = ({ status, fulfilment, packedAt, hold }: Order) =>
-  status === "PREPARING" && fulfilment?.type === "DELIVERY" && !packedAt && !hold;
+/** An order whose contents have changed is left out, because its bottles must be checked again. */
+const isToPack = ({ status, fulfilment, packedAt, hold, contentsChangedAt }: Order) =>
+  status === "PREPARING" &&
+  fulfilment?.type === "DELIVERY" &&
+  !packedAt &&
+  !hold &&
+  !contentsChangedAt;
 
 const pack = ({ id }: Order) =>
   retryWhenLimited(() => call<Order>("POST", `/api/orders/${id}/packing`));
 
-/** All orders that the search finds, as in the packing list. */
+/**
+ * Marks all orders that the search finds as packed. They are the same orders as in the packing
+ * list.
+ */
 async function packAll(search: URLSearchParams, packOne: (order: Order) => Promise<unknown>) {
   for (const order of (await allOrders(search)).filter(isToPack)) await packOne(order);
 }
@@ -256,7 +275,7 @@ const TrackingNumbers = ({ of: id, numbers, onChange }: NumbersProps) => (
 
 const focus = (field: HTMLInputElement | null) => field?.focus();
 
-/** Scanners end a number with Enter: the next one goes into the next field. */
+/** Scanners end a number with Enter, so Enter moves the focus to the next field. */
 function goOn(event: KeyboardEvent) {
   if (event.key !== "Enter") return;
   const fields = [

@@ -53,7 +53,7 @@ export const PaymentsPage = () => (
   </Board>
 );
 
-/** What staff have to decide about payments, in words. */
+/** Describes the payment problems that staff have to decide on. */
 export function usePaymentFaults(): string[] {
   const count = (path: string) =>
     useLoaded<PageOf<unknown>>(may("payments") ? path : undefined, () => 15_000).data?.page

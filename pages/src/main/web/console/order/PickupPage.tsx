@@ -1,22 +1,29 @@
 import { useState } from "preact/hooks";
-import type { Order } from "../../common/api";
+import type { Order, Store } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
+import { deadline } from "../../common/format";
+import { language } from "../../common/language";
 import type { Member } from "../../common/member";
 import { call, get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
+import { CustomerName } from "../customer/CustomerName";
+import { Recipient } from "../packing/Recipient";
+import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
+import { storeOf } from "./Destination";
 import { OrderLink, winesOf } from "./OrdersPage";
 
 type Found = { code: string; orders: Order[] };
 
-/** Where staff hand orders over: each is found by the code that its customer shows. */
+/** Staff find an order by the code that its customer shows, and hand it over. */
 export function PickupPage() {
   const [found, setFound] = useState<Found>();
   const { isBusy, problem, run } = useAction();
+  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
   const find = (event: SubmitEvent) => {
     const code = fieldsOf(event)["code"]!;
     const form = event.currentTarget as HTMLFormElement;
@@ -25,7 +32,7 @@ export function PickupPage() {
       const path = `/api/pickups?${new URLSearchParams({ code })}`;
       const orders = await get<Order[]>(path);
       setFound({ code, orders });
-      // Ready for the next customer.
+      // The field is emptied for the next customer.
       if (orders.length > 0) form.reset();
     });
   };
@@ -47,19 +54,40 @@ export function PickupPage() {
       </form>
       <p role="status">{found?.orders.length === 0 && text.noneUnderCode}</p>
       {found?.orders.map((order) => (
-        <HandOver key={order.id} order={order} code={found.code} />
+        <HandOver key={order.id} order={order} code={found.code} stores={stores} />
       ))}
+      <Rows<Order>
+        title={text.awaitingPickup}
+        path="/api/orders?scope=all&status=READY&size=25"
+        idOf={({ id }) => id}
+        columns={[
+          { title: text.customer, cell: ({ customerId }) => <CustomerName id={customerId} /> },
+          { title: text.store, cell: (order) => storeOf(order, stores)?.name[language] },
+          { title: text.wine, cell: winesOf },
+          { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
+          {
+            title: text.collectBy,
+            cell: ({ pickup }) => pickup && deadline(pickup.collectBy),
+            isAmount: true,
+          },
+        ]}
+        none={text.noPickups}
+        isPaged
+      />
     </Board>
   );
 }
 
-function HandOver({ order, code }: { order: Order; code: string }) {
+type HandOverProps = { order: Order; code: string; stores: Store[] | undefined };
+
+function HandOver({ order, code, stores }: HandOverProps) {
   const [isDone, setDone] = useState(false);
   const { isBusy, problem, run } = useAction();
   const customer = useLoaded<Member>(`/api/users/${order.customerId}`).data;
   const handOver = (event: SubmitEvent) => {
     event.preventDefault();
     void run(async () => {
+      if (order.contentsChangedAt) await call("POST", `/api/orders/${order.id}/packing`);
       const body = { code, identityChecked: true };
       await call("POST", `/api/orders/${order.id}/collection`, { body });
       setDone(true);
@@ -67,12 +95,22 @@ function HandOver({ order, code }: { order: Order; code: string }) {
   };
   return (
     <Section title={winesOf(order)} span={6} aside={<OrderLink id={order.id} />}>
+      <Recipient order={order} customer={customer?.name} stores={stores} />
       {isDone ? (
         <p class="notice success" role="status">
           {text.handedOver}
         </p>
       ) : (
         <form class="stack" onSubmit={handOver}>
+          {order.contentsChangedAt && (
+            <>
+              <p class="notice warning">{text.contentsChanged}</p>
+              <label class="check">
+                <input type="checkbox" required />
+                <span>{text.contentsAreRight}</span>
+              </label>
+            </>
+          )}
           <label class="check">
             <input type="checkbox" required />
             <span>{text.identityChecked(customer?.name)}</span>

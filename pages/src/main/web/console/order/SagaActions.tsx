@@ -31,7 +31,10 @@ function actionsOf({ state, paused, pendingCommand }: Saga): SagaAction[] {
 
 type Props = { saga: Saga; hasCoupon: boolean; reload: () => Promise<void> };
 
-/** Actions for a saga. Each first says what it will do. Those of a healthy order are folded away. */
+/**
+ * The actions for a saga. Each shows its effects before it is confirmed. They are folded away
+ * unless the order is stuck or paused.
+ */
 export function SagaActions({ saga, hasCoupon, reload }: Props) {
   const actions = actionsOf(saga);
   const [chosen, setChosen] = useState<SagaAction>();
@@ -40,7 +43,8 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
   const action = chosen && actions.includes(chosen) ? chosen : actions[0];
   const path = `/api/sagas/${saga.orderId}`;
   const { data: preview } = useLoaded<Preview>(
-    // Loaded again for each new state of the saga. The fragment is not sent.
+    // The fragment changes with each new state of the saga, which reloads the preview. Browsers do
+    // not send fragments.
     action && `${path}/preview?action=${action}&reason=#${saga.updatedAt}`,
   );
 
@@ -97,7 +101,10 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
 
 type EffectProps = { action: SagaAction; preview: Preview; hasCoupon: boolean };
 
-/** What happens to bottles and money; the messages are for engineers, and folded away. */
+/**
+ * Shows what an action does to the bottles and the money. The Kafka messages are folded away,
+ * because only engineers need them.
+ */
 function Effect({ action, preview, hasCoupon }: EffectProps) {
   const { sends, undoesThen } = preview;
   return (

@@ -4,7 +4,7 @@ import type { Saga, SagaState } from "../api";
 import { durationOf, Since } from "../Since";
 import { text } from "../text";
 
-/** The states of an order that is completed and paid. */
+/** The states through which an order goes if it succeeds and is paid. */
 const WAY: SagaState[] = [
   "CHECK_COUPON",
   "CHECK_STOCK",

@@ -2,8 +2,10 @@ import type { Member } from "../../common/member";
 import { useLoaded } from "../../common/useLoaded";
 import { useSearch } from "../Rows";
 
-/** What the address searches orders for. Staff type a customer's e-mail address; orders are found by
- * the customer's id. */
+/**
+ * Returns the order search in the page's URL as a query for the API. If staff typed a customer's
+ * email address, it is replaced by the customer's id, by which orders are found.
+ */
 export function useOrderSearch(names: string[], always: Record<string, string>): URLSearchParams {
   const search = useSearch(["q", ...names], always);
   const typed = search.get("q")?.trim().toLowerCase() ?? "";

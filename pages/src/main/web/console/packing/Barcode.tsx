@@ -1,5 +1,7 @@
-/** An order's number in ten digits: with a Korean keyboard layout, a scanner's letters arrive as
- * Hangul. */
+/**
+ * Writes an order's number as ten digits. The barcode has no letters, because with a Korean
+ * keyboard layout a scanner's letters arrive as Hangul.
+ */
 const digitsOf = (id: string) => String(parseInt(id.slice(-8), 16)).padStart(10, "0");
 
 /** The last eight characters of an order's id, from a slip's barcode or its printed number. */

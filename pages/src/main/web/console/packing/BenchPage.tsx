@@ -17,19 +17,33 @@ import { text } from "../text";
 import { benchOf, isToGiveOut, nextOf, slipOf, WAITING } from "./orders";
 import { Recipient } from "./Recipient";
 import { ScanField } from "./ScanField";
+import { useTitles } from "../order/lineTitles";
+import { ALONE, boxPathOf, withBox, type Box } from "./box";
+import { BoxOrders } from "./BoxOrders";
 
 const PACE = 3_000;
 
 /** Packs one order: its bottles are scanned or ticked, then it is shipped or made ready. */
 export function BenchPage({ id }: { id: string }) {
-  const { data: order, problem, reload } = useLoaded<Order>(`/api/orders/${id}`, () => PACE);
+  const {
+    data: own,
+    problem,
+    reload: reloadOwn,
+  } = useLoaded<Order>(`/api/orders/${id}`, () => PACE);
+  const others = useLoaded<Box>(boxPathOf(own), () => PACE);
+  const box = own?.boxId ? others.data : ALONE;
+  const order = own && box && withBox(own, box);
+  const reload = () => Promise.all([reloadOwn(), others.reload()]);
   const customer = useLoaded<Member>(order?.customerId && `/api/users/${order.customerId}`).data;
-  const stores = useLoaded<Store[]>("/api/stores").data;
+  const stores = useLoaded<Store[]>("/api/stores?all=true").data;
   const action = useAction();
   if (problem) return <Board title={text.noSuchOrder} />;
-  if (!order) return <main id="main" class="page" aria-busy="true" />;
+  if (!order || !box) return <main id="main" class="page" aria-busy="true" />;
 
-  /** After a refusal, too, the page shows what has become of the order. */
+  /**
+   * Runs a step and reloads the order, even after a refusal, so that the page shows its current
+   * state.
+   */
   const post = (step: string, body?: unknown) =>
     void action.run(() => call("POST", `/api/orders/${id}/${step}`, { body }).finally(reload));
   const isOpen = isToGiveOut(order);
@@ -46,46 +60,66 @@ export function BenchPage({ id }: { id: string }) {
     >
       <Section title={isOpen ? text.intoTheBox : winesOf(order)} span={7}>
         {isOpen && has("CELLAR") ? (
-          // A refund meanwhile begins the count anew.
-          <Packing key={winesOf(order)} order={order} post={post} isBusy={action.isBusy} />
+          // If a refund changes the lines during packing, the count of bottles starts again.
+          <Packing
+            key={order.lines.map((it) => `${it.productId} ${it.quantity}`).join()}
+            order={order}
+            post={post}
+            isBusy={action.isBusy}
+          />
         ) : (
           <Outcome order={order} />
         )}
         {isOpen && <Failure of={action.problem} />}
       </Section>
       <Section title={text.recipient} span={5}>
+        <BoxOrders of={box} />
         <Recipient order={order} customer={customer?.name} stores={stores} />
       </Section>
     </Board>
   );
 }
 
+/** A scanner sends the same barcode with 12, 13 or 14 digits, which differ in their leading zeros. */
+const hasCode = ({ sku, lwin, barcode }: Wine, code: string) =>
+  [sku, lwin].includes(code) || barcode?.padStart(14, "0") === code.padStart(14, "0");
+
 type Props = { order: Order; post: (step: string, body?: unknown) => void; isBusy: boolean };
 
 function Packing({ order, post, isBusy }: Props) {
   const [counts, setCounts] = useState<Record<string, number>>({});
   const wines = useWines(order);
+  const titleOf = useTitles(order.lines);
   const offered = useLoaded<FulfilmentTypes>("/api/fulfilment").data;
   const way = order.fulfilment?.type;
   const isComplete = order.lines.every((line) => counts[line.productId] === line.quantity);
   useEffect(() => {
-    if (isComplete && way === "DELIVERY" && !order.packedAt) post("packing");
+    const isToConfirm = order.contentsChangedAt || (way === "DELIVERY" && !order.packedAt);
+    if (isComplete && isToConfirm) post("packing");
   }, [isComplete]);
 
   const count = (code: string) => {
-    const wine = wines.find(({ sku, lwin }) => [sku, lwin].includes(code));
-    const line = order.lines.find(({ productId }) => productId === wine?.id);
+    const lines = order.lines.filter(({ productId }) =>
+      wines.some((wine) => wine.id === productId && hasCode(wine, code)),
+    );
+    // Vintages may share a barcode, so the scan counts for the first one that is not complete.
+    const line = lines.find((it) => counts[it.productId] !== it.quantity) ?? lines[0];
     if (!line) return undefined;
     const before = counts[line.productId] ?? 0;
-    if (before === line.quantity) return text.oneTooMany(line.name ?? "");
+    if (before === line.quantity) return text.oneTooMany(titleOf(line));
     setCounts({ ...counts, [line.productId]: before + 1 });
     return true;
   };
   return (
     <>
+      {order.contentsChangedAt && (
+        <p class="notice warning" role="alert">
+          {text.contentsChanged}
+        </p>
+      )}
       <ScanField label={text.scanBottle} isFocused={!isComplete} onCode={count} />
       <ul class="to-pack">
-        {order.lines.map(({ productId, name, quantity }) => (
+        {order.lines.map(({ productId, quantity }, index) => (
           <li key={productId}>
             <label class="check">
               <input
@@ -96,7 +130,7 @@ function Packing({ order, post, isBusy }: Props) {
                 }
               />
               <span>
-                <b>{quantity} ×</b> {name}
+                <b>{quantity} ×</b> {titleOf(order.lines[index]!)}
               </span>
             </label>
             <span role="status">
@@ -105,11 +139,11 @@ function Packing({ order, post, isBusy }: Props) {
           </li>
         ))}
       </ul>
-      {!isComplete && !order.packedAt ? (
+      {!isComplete && (!order.packedAt || order.contentsChangedAt) ? (
         <p class="soft">{text.tickFirst}</p>
       ) : (
         <>
-          {way !== "DELIVERY" && offered?.pickup && (
+          {(way ? way === "PICKUP" : offered?.pickup) && (
             <div class="row">
               <button
                 class="button primary"
@@ -130,7 +164,7 @@ function Packing({ order, post, isBusy }: Props) {
   );
 }
 
-/** For their codes. Without them, bottles can still be ticked. */
+/** Loads the wines for their barcodes. If that fails, bottles can still be ticked by hand. */
 function useWines({ lines }: Order): Wine[] {
   const [wines, setWines] = useState<Wine[]>([]);
   const { run } = useAction();
@@ -155,7 +189,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
     const { carrier } = fieldsOf(event);
     const [trackingNumber, ...moreTrackingNumbers] = typed;
     localStorage.setItem("carrier", carrier!);
-    post("shipment", { carrier, trackingNumber, moreTrackingNumbers });
+    post("shipment", { carrier, trackingNumber, moreTrackingNumbers, refuseUsedNumbers: true });
   };
   const onEnter = (event: KeyboardEvent & { currentTarget: HTMLInputElement }) => {
     if (event.key !== "Enter" || !event.currentTarget.value) return;
@@ -199,7 +233,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
   );
 }
 
-/** Why there is nothing to pack, and the way to the next order. */
+/** Explains why there is nothing to pack, and links to the next order. */
 function Outcome({ order }: { order: Order }) {
   const { status, hold, shipment, refunded } = order;
   const waiting = useWaiting();
@@ -230,10 +264,15 @@ type Queue = { waiting: Order[] | undefined; after: Order };
 
 const useWaiting = () => useLoaded<PageOf<Order>>(WAITING).data?.content;
 
-/** The orders that have waited since this document was opened. */
+/**
+ * The ids of all orders that were waiting to be packed at some time since this document was opened.
+ */
 const seen = new Set<string>();
 
-/** Names those of them that were cancelled: the next order would skip them without a word. */
+/**
+ * Names the waiting orders that have since been cancelled. Otherwise "Next order" would skip them
+ * without telling staff.
+ */
 function LeftOut({ waiting, after }: Queue) {
   if (!waiting) return null;
   const gone = [...seen].filter((id) => id !== after.id && !waiting.some((it) => it.id === id));

@@ -1,14 +1,13 @@
 import type { Order, Store } from "../../common/api";
 import { language } from "../../common/language";
-import { Destination } from "../order/Destination";
+import { Destination, storeOf } from "../order/Destination";
 import { text } from "../text";
 
 type Props = { order: Order; customer: string | undefined; stores: Store[] | undefined };
 
 /** Who has ordered, and the store or the address. */
 export function Recipient({ order, customer, stores }: Props) {
-  const storeId = order.pickup?.storeId ?? order.fulfilment?.storeId;
-  const store = stores?.find(({ id }) => id === storeId);
+  const store = storeOf(order, stores);
   return (
     <dl class="facts recipient">
       <div>

@@ -13,17 +13,23 @@ type Props = {
   label: string;
   /** Takes the focus, so that a scanner needs no click. */
   isFocused?: boolean;
-  /** Gets each code first. Returns why it is refused, true if it was used, or undefined. */
+  /**
+   * Is offered each code before it is treated as a slip's. Returns the reason if it refuses the
+   * code, true if it has used it, and undefined otherwise.
+   */
   onCode?: (code: string) => string | true | undefined;
 };
 
-/** Takes what a scanner types, or a person. The code of a slip opens its order. */
+/**
+ * A field for a barcode scanner, in which staff can also type. The code of a packing slip opens its
+ * order.
+ */
 export function ScanField({ label, isFocused, onCode }: Props) {
   const form = useRef<HTMLFormElement>(null);
   const [refusal, setRefusal] = useState("");
   const { problem, run } = useAction();
   useEffect(() => {
-    // After the page has focused its heading.
+    // The delay lets the page focus its heading first, which would otherwise take the focus away.
     const timer = setTimeout(() => isFocused && form.current!.querySelector("input")!.focus());
     return () => clearTimeout(timer);
   }, [isFocused]);

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Order, Store } from "../../common/api";
+import { Brand } from "../../common/Brand";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
 import type { Member } from "../../common/member";
@@ -15,10 +16,21 @@ import { text } from "../text";
 import { Barcode } from "./Barcode";
 import { allOrders, isToGiveOut } from "./orders";
 import { Recipient } from "./Recipient";
+import { lineTitleOf, loadTitles } from "../order/lineTitles";
+import { loadBox, withBox, type Box } from "./box";
 
-type Slips = { orders: Order[]; names: Map<string, string>; stores: Store[] };
+/** Each of the `orders` stands for its whole box. */
+type Slips = {
+  orders: Order[];
+  boxes: Map<string, Box>;
+  names: Map<string, string>;
+  stores: Store[];
+};
 
-/** A sheet for one order, or for each that is to be packed. */
+/**
+ * Shows the packing slip of one order, or of all orders that are waiting to be packed. The orders
+ * of one box share a slip.
+ */
 export function SlipsPage() {
   const [query] = useQuery();
   const [slips, setSlips] = useState<Slips>();
@@ -50,11 +62,14 @@ export function SlipsPage() {
 }
 
 async function printSlips() {
-  await Promise.allSettled([...document.images].map((barcode) => barcode.decode()));
+  await Promise.allSettled([...document.images].map((image) => image.decode()));
   print();
 }
 
-/** All at once, so that no slip is printed before its name has arrived. */
+/**
+ * Loads orders, names and stores together, so that no slip can be printed without its customer's
+ * name.
+ */
 async function load(query: URLSearchParams): Promise<Slips> {
   const id = query.get("order");
   const search = new URLSearchParams({
@@ -62,29 +77,49 @@ async function load(query: URLSearchParams): Promise<Slips> {
     status: "PREPARING",
     q: query.get("q") ?? "",
   });
-  const orders = id
+  const found = id
     ? [await get<Order>(`/api/orders/${encodeURIComponent(id)}`)]
     : (await allOrders(search)).filter(isToGiveOut);
+  const orders: Order[] = [];
+  const boxes = new Map<string, Box>();
+  const printed = new Set<string>();
+  for (const order of found) {
+    if (printed.has(order.id)) continue;
+    const box = await loadBox(order);
+    box.together.forEach(({ id }) => printed.add(id));
+    boxes.set(order.id, box);
+    orders.push(withBox(order, box));
+  }
+  await loadTitles(orders.flatMap(({ lines }) => lines));
   const names = new Map<string, string>();
   for (const customer of new Set(orders.flatMap(({ customerId }) => customerId ?? []))) {
     try {
       const { name } = await retryWhenLimited(() => get<Member>(`/api/users/${customer}`));
       names.set(customer, name);
     } catch (error) {
-      // A customer who has left still gets the parcel.
+      // A customer who has deleted the account still gets the parcel.
       if (!(error instanceof Refused && error.problem.status === 404)) throw error;
     }
   }
-  return { orders, names, stores: await retryWhenLimited(() => get<Store[]>("/api/stores")) };
+  return {
+    orders,
+    boxes,
+    names,
+    stores: await retryWhenLimited(() => get<Store[]>("/api/stores?all=true")),
+  };
 }
 
-/** Without prices: it goes into the parcel, which may be a present. */
-const Slip = ({ order, of: { names, stores } }: { order: Order; of: Slips }) => (
+/** A slip shows no prices, because it goes into the parcel, which may be a gift. */
+const Slip = ({ order, of: { boxes, names, stores } }: { order: Order; of: Slips }) => (
   <article class="slip">
+    <p class="logo">
+      <Brand />
+    </p>
     <header>
       <div>
         <h2>
-          {text.order} {shortId(order.id)}
+          {text.order}{" "}
+          {[order, ...boxes.get(order.id)!.together].map(({ id }) => shortId(id)).join(" + ")}
         </h2>
         <p>
           {longDay(order.placedAt)} {time(order.placedAt)}
@@ -103,12 +138,12 @@ const Slip = ({ order, of: { names, stores } }: { order: Order; of: Slips }) => 
         </tr>
       </thead>
       <tbody>
-        {order.lines.map(({ name, quantity }) => (
+        {order.lines.map((line) => (
           <tr>
             <td>
-              <i /> <b>{quantity}</b>
+              <i /> <b>{line.quantity}</b>
             </td>
-            <td>{name}</td>
+            <td>{lineTitleOf(line)}</td>
           </tr>
         ))}
       </tbody>

@@ -9,9 +9,11 @@ import { TrackingFile } from "./TrackingFile";
 
 const PACE = 10_000;
 
-/** The work of a packing day, in its order.
+/**
+ * Shows the steps of a packing day: print, pack and ship.
  *
- * @param q what the list is searched for */
+ * @param q the text for which the list of orders is searched
+ */
 export function Steps({ q, isPickupOnly }: { q: string | null; isPickupOnly: boolean }) {
   const waiting = useLoaded<PageOf<Order>>(WAITING, () => PACE).data?.content;
   const first = waiting && nextOf(waiting);

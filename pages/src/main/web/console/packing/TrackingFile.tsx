@@ -1,57 +1,34 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
-import { Failure } from "../../common/Failure";
-import { Field } from "../../common/Field";
 import { call } from "../../common/session";
-import { useAction } from "../../common/useAction";
 import { Table } from "../Board";
+import { FileImport, type ChosenFile } from "../FileImport";
 import { CarrierField } from "../order/CarrierField";
 import { OrderLink } from "../order/OrdersPage";
 import { text } from "../text";
 
-const FILE = { "Content-Type": "application/octet-stream" };
+const IMPORTS = "/api/shipments/imports";
 
 /** Ships the orders of a carrier's file, and names the rows that were left out. */
 export function TrackingFile() {
   const [imported, setImported] = useState<Api["ImportedShipments"]>();
-  const { isBusy, problem, run } = useAction();
-  const submit = (event: SubmitEvent) => {
-    event.preventDefault();
-    const form = event.currentTarget as HTMLFormElement;
-    const fields = new FormData(form);
-    const query = new URLSearchParams({ carrier: fields.get("carrier") as string });
-    const options = { body: fields.get("file"), headers: FILE };
-    setImported(undefined);
-    void run(async () => {
-      setImported(await call("POST", `/api/shipments/imports?${query}`, options));
-      form.reset();
-    });
+  const ship = async ({ query, body, headers }: ChosenFile, inputs: Record<string, string>) => {
+    const parameters = new URLSearchParams({ ...query, carrier: inputs.carrier ?? "" });
+    setImported(await call("POST", `${IMPORTS}?${parameters}`, { body, headers }));
   };
   return (
     <>
-      <form class="stack" onSubmit={submit}>
-        <Field
-          type="file"
-          name="file"
-          label={text.trackingFile}
-          hint={text.trackingFileHint}
-          accept=".xlsx,.xls,.csv,.txt"
-          required
-        />
+      <FileImport
+        columnsPath={`${IMPORTS}/columns`}
+        label={text.trackingFile}
+        hint={text.trackingFileHint}
+        fields={text.trackingFields}
+        button={text.shipFile}
+        action={ship}
+        onChange={() => setImported(undefined)}
+      >
         <CarrierField label={text.sentWith} />
-        <div class="row">
-          <button class="button" aria-disabled={isBusy}>
-            {text.shipFile}
-          </button>
-        </div>
-      </form>
-      {problem && [400, 413].includes(problem.status) ? (
-        <p class="notice danger" role="alert">
-          {text.unreadableTrackingFile}
-        </p>
-      ) : (
-        <Failure of={problem} />
-      )}
+      </FileImport>
       {imported && <Result {...imported} />}
     </>
   );

@@ -19,7 +19,10 @@ export async function allOrders(search: URLSearchParams): Promise<Order[]> {
   }
 }
 
-/** The order to pack after this one: the next that is not packed, else the next in the list. */
+/**
+ * Returns the order to pack after this one. That is the next unpacked order or, if all are packed,
+ * the next one in the list.
+ */
 export function nextOf(waiting: Order[], current?: Order): Order | undefined {
   const others = waiting.filter((it) => isToGiveOut(it) && it.id !== current?.id);
   const later = others.filter((it) => !current || it.placedAt > current.placedAt);

@@ -32,7 +32,10 @@ export const CallOffButton = ({ of, title, detail, reload }: Props) => (
   </ConfirmButton>
 );
 
-/** How far the orders are cancelled, and those that were sent before. */
+/**
+ * Shows how many orders of a called-off sale have been cancelled, and lists those that had already
+ * been shipped.
+ */
 export function CallOffProgress({ of }: { of: string }) {
   const { data } = useLoaded<Api["CallOffView"]>(`/api/events/${of}/cancellation`, (it) =>
     it.finished ? undefined : 1_000,

@@ -34,14 +34,14 @@ export const Holders = ({ of }: { of: string }) => (
   />
 );
 
-/** Without the name, which would take a request for each row. */
+/** The link does not show the customer's name, because that would take a request for each row. */
 const CustomerLink = ({ id }: { id: string }) => (
   <a href={`/console/customers/${id}`}>
     <code>{shortId(id)}</code>
   </a>
 );
 
-/** What the customers who came were told. */
+/** Lists the entries to a release with the answer that each customer got. */
 export function Entries({ of }: { of: string }) {
   const [query, change] = useQuery();
   const outcome = query.get("outcome") ?? "";

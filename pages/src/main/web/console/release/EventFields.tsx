@@ -1,22 +1,22 @@
-import { useState } from "preact/hooks";
-import type { PageOf, SaleEvent, Wine } from "../../common/api";
+import type { SaleEvent } from "../../common/api";
 import { Field } from "../../common/Field";
-import { duration, instantOf, minuteOf, number, secondsOf } from "../../common/format";
-import { titleOf } from "../../common/pictures";
-import { useLoaded } from "../../common/useLoaded";
-import { messages } from "../../messages";
+import { day, duration, instantOf, minuteOf, secondsOf, time } from "../../common/format";
+import { GroupField, useGroups } from "../customer/groups";
+import { amountOf, MoneyField, typedAmount } from "../MoneyField";
 import { Amount } from "../stock/WineFields";
 import { text } from "../text";
+import { WineChoice } from "../stock/WineChoice";
 
 type Fields = Record<string, string>;
 
-/** What was typed, as the API takes it. */
+/** Converts the form's values to the body that the API expects. */
 function planOf(fields: Fields): Record<string, unknown> {
   const values = Object.entries(fields)
     .filter(([name]) => !SAFEGUARDS.includes(name))
     .map(([name, value]) => {
       if (name === "startsAt" || name === "endsAt") return [name, instantOf(value)];
-      if (["quantity", "perCustomer", "price"].includes(name)) {
+      if (name === "price") return [name, value ? amountOf(value) : null];
+      if (["quantity", "perCustomer"].includes(name)) {
         return [name, value ? Number(value) : null];
       }
       return [name, name === "waitingLine" ? value === "on" : value];
@@ -26,7 +26,7 @@ function planOf(fields: Fields): Record<string, unknown> {
 
 const SAFEGUARDS = ["lotteryWindow", "confirmedBefore", "boughtBefore", "reviewed"];
 
-/** Null if none is chosen. */
+/** Returns null if no safeguard is chosen. */
 function safeguardsOf({ lotteryWindow, confirmedBefore, boughtBefore, reviewed }: Fields) {
   const chosen = {
     ...(lotteryWindow && { lotteryWindow }),
@@ -48,7 +48,8 @@ export const newPlan = ({
   waitingLine = "",
   price,
   paymentWindow,
-  vipQuantity,
+  firstQuantity,
+  groupId,
   forAllAt,
   ...fields
 }: Fields) => ({
@@ -62,23 +63,26 @@ export const newPlan = ({
   ...(forAllAt && {
     tiers: [
       {
-        grade: "VIP",
+        ...(groupId ? { groupId } : { grade: "VIP" }),
         opensAt: instantOf(fields["startsAt"]!),
-        ...(vipQuantity && { quantity: Number(vipQuantity) }),
+        ...(firstQuantity && { quantity: Number(firstQuantity) }),
       },
       { opensAt: instantOf(forAllAt) },
     ],
   }),
 });
 
-/** Only what was changed: a time on the form has no seconds. */
+/**
+ * Returns only the fields that were changed. The form's times have no seconds, so sending an
+ * unchanged time would move it.
+ */
 export function changesOf(event: SaleEvent, fields: Fields) {
   const before: Fields = {
     name: event.name,
     productId: event.productId,
     quantity: String(event.quantity),
     perCustomer: String(event.perCustomer),
-    price: String(event.price ?? ""),
+    price: typedAmount(event.price),
     paymentWindow: event.paymentWindow ?? "",
     startsAt: minuteOf(event.startsAt),
     endsAt: minuteOf(event.endsAt),
@@ -96,7 +100,7 @@ export function changesOf(event: SaleEvent, fields: Fields) {
   };
 }
 
-/** The fields of a sale event, new or to be changed. Once it has opened, bottles can be added, and times changed. */
+/** The fields of a sale event, new or to be changed. Once it has opened, only the number of bottles and the times can change. */
 export function EventFields({ event }: { event?: SaleEvent }) {
   const end = (
     <>
@@ -114,11 +118,12 @@ export function EventFields({ event }: { event?: SaleEvent }) {
     return (
       <>
         <Field
+          key={event.quantity}
           name="quantity"
           type="number"
           label={text.bottles}
           hint={text.moreBottlesHint}
-          min={event.quantity}
+          min={Math.min(1, event.quantity)}
           defaultValue={event.quantity}
           required
         />
@@ -137,7 +142,7 @@ export function EventFields({ event }: { event?: SaleEvent }) {
         value={event?.perCustomer ?? 1}
         isRequired
       />
-      <Amount name="price" label={text.price} hint={text.priceHint} value={event?.price} />
+      <MoneyField name="price" label={text.price} hint={text.priceHint} initial={event?.price} />
       <Field
         name="startsAt"
         type="datetime-local"
@@ -146,17 +151,7 @@ export function EventFields({ event }: { event?: SaleEvent }) {
         required
       />
       {end}
-      {!event && (
-        <>
-          <Field
-            name="forAllAt"
-            type="datetime-local"
-            label={text.forAllAt}
-            hint={text.forAllHint}
-          />
-          <Amount name="vipQuantity" label={text.vipQuantity} />
-        </>
-      )}
+      {event ? <PlannedTier of={event} /> : <FirstTier />}
       <label class="check">
         <input type="checkbox" name="waitingLine" defaultChecked={event?.waitingLine ?? false} />
         <span>{text.withQueue}</span>
@@ -164,6 +159,37 @@ export function EventFields({ event }: { event?: SaleEvent }) {
       <Safeguards chosen={event ? safeguardFields(event) : {}} />
     </>
   );
+}
+
+/** Lets VIP customers, or one of the merchant's groups, enter before all others. */
+function FirstTier() {
+  const groups = useGroups().data ?? [];
+  return (
+    <>
+      <Field name="forAllAt" type="datetime-local" label={text.forAllAt} hint={text.forAllHint} />
+      <GroupField label={text.customerGroups.firstFor} groups={groups}>
+        <option value="">{text.customerGroups.vip}</option>
+      </GroupField>
+      <Amount name="firstQuantity" label={text.firstQuantity} />
+    </>
+  );
+}
+
+function PlannedTier({ of: { tiers = [] } }: { of: SaleEvent }) {
+  const groups = useGroups().data;
+  if (tiers.length < 2 || !groups) return null;
+  const words = text.customerGroups;
+  const names = tiers
+    .slice(0, -1)
+    .map(({ groupId, grade }) =>
+      groupId
+        ? (groups.find(({ id }) => id === groupId)?.name ?? text.customerList.deletedGroup)
+        : grade === "VIP"
+          ? words.vip
+          : text.all,
+    );
+  const { opensAt } = tiers.at(-1)!;
+  return <p>{words.tier(names.join(", "), `${day(opensAt)} ${time(opensAt)}`)}</p>;
 }
 
 const LOTTERIES = ["PT1M", "PT2M", "PT5M", "PT10M"];
@@ -223,43 +249,5 @@ function PaymentWindow({ chosen }: { chosen: string | undefined }) {
         {text.paymentWindowHint}
       </p>
     </div>
-  );
-}
-
-/** One of a thousand wines. */
-export function WineChoice({ chosen }: { chosen: string | undefined }) {
-  const [words, setWords] = useState("");
-  const found = useLoaded<PageOf<Wine>>(
-    `/api/products?${new URLSearchParams({ q: words, sort: "name", size: "100" })}`,
-  );
-  const own = useLoaded<Wine>(chosen && `/api/products/${chosen}`);
-  // Without its own wine in the list, another one would be chosen.
-  if (chosen && !own.data) return null;
-  const others = (found.data?.content ?? []).filter(({ id }) => id !== chosen);
-  return (
-    <>
-      <Field
-        type="search"
-        label={text.findWine}
-        placeholder={messages.shelf.searchHint}
-        onChange={({ currentTarget }) => setWords(currentTarget.value)}
-        onKeyDown={(event) => {
-          // Otherwise Enter sends the form, with the wine that happens to be first.
-          if (event.key !== "Enter") return;
-          event.preventDefault();
-          setWords(event.currentTarget.value);
-        }}
-      />
-      <div class="field">
-        <label for="productId">{text.wine}</label>
-        <select key={words} class="input" id="productId" name="productId" required>
-          {[...(own.data ? [own.data] : []), ...others].map((wine) => (
-            <option value={wine.id}>
-              {titleOf(wine)} ({number(wine.available)})
-            </option>
-          ))}
-        </select>
-      </div>
-    </>
   );
 }

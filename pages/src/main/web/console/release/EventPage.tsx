@@ -4,7 +4,6 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { day, money, number, seconds, time } from "../../common/format";
-import { titleOf } from "../../common/pictures";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -12,6 +11,7 @@ import type { PoolAudit } from "../api";
 import { Chart } from "../Chart";
 import { DeleteButton } from "../DeleteButton";
 import paths from "../paths.json";
+import { EarningsLink } from "../reports/EarningsLink";
 import { Runbook } from "../Runbook";
 import { Section } from "../Section";
 import { Amount } from "../stock/WineFields";
@@ -22,7 +22,11 @@ import { changesOf, EventFields } from "./EventFields";
 import { eventLook } from "./EventsPage";
 import { Wishes } from "./Wishes";
 import { Board, Table } from "../Board";
+import { ReleaseLink } from "./ReleaseLink";
 import { Reviews } from "./Reviews";
+import { titleOf } from "../../common/wineTexts";
+import { WriteOff } from "./WriteOff";
+import { CaseNotice } from "../stock/CaseNotice";
 
 const SIDES = ["free", "held", "sold", "withdrawn"] as const;
 const SECONDS_MAX = 120;
@@ -40,6 +44,7 @@ export function EventPage({ id }: { id: string }) {
     it && it.status !== "SCHEDULED" ? `${path}/audit` : undefined,
     () => 2_000,
   );
+  const wine = useLoaded<Wine>(it && `/api/products/${it.productId}`).data;
   if (event.problem) {
     return <Board title={text.noEvents} />;
   }
@@ -52,6 +57,7 @@ export function EventPage({ id }: { id: string }) {
       aside={
         <>
           <span class={`badge ${eventLook(it)}`}>{text.eventStates[it.status]}</span>
+          {it.status !== "SCHEDULED" && <EarningsLink of={id} />}
           <Actions event={it} reload={event.reload} />
         </>
       }
@@ -64,10 +70,11 @@ export function EventPage({ id }: { id: string }) {
           <Figure name={text.inQueue} value={it.waiting} />
         </dl>
         <p class="soft">
-          <EventWine event={it} />
+          {wine && <EventWine event={it} wine={wine} />}
           {text.opensAt(day(it.startsAt), time(it.startsAt))}{" "}
           {it.status !== "CLOSED" && text.closesAt(day(it.endsAt), time(it.endsAt))}
         </p>
+        <CaseNotice of={wine} />
         {it.missing && <p class="notice danger">{text.missing(it.missing)}</p>}
         {it.reason && !it.missing && <Runbook section="a-sale-event-is-not-open" />}
         {it.status !== "CLOSED" && (
@@ -86,9 +93,13 @@ export function EventPage({ id }: { id: string }) {
             <Field name="reference" label={text.reference} hint={text.referenceHint} required />
           </Change>
         )}
+        {it.status !== "SCHEDULED" && it.status !== "CLOSED" && (
+          <WriteOff of={id} reload={event.reload} />
+        )}
         {it.status !== "CLOSED" && (
           <Change
-            // The form begins anew when other fields can be changed.
+            // The key resets the form when the release opens, because other fields can be changed
+            // from then on.
             key={it.status === "SCHEDULED" ? "all" : "end"}
             title={text.changeEvent}
             button={text.save}
@@ -115,6 +126,7 @@ export function EventPage({ id }: { id: string }) {
       >
         {audit.data ? <Counters audit={audit.data} /> : <p class="soft">{text.notOpenedYet}</p>}
       </Section>
+      {it.status !== "CLOSED" && <ReleaseLink of={id} />}
       {it.status !== "SCHEDULED" && it.safeguards?.reviewed && <Reviews of={id} />}
       {it.status !== "SCHEDULED" && <Wishes event={it} />}
       {it.status !== "SCHEDULED" && (
@@ -157,15 +169,12 @@ export function EventPage({ id }: { id: string }) {
 }
 
 /** What is sold, for how much, and how many bottles each customer may have. */
-function EventWine({ event }: { event: SaleEvent }) {
-  const { data: wine } = useLoaded<Wine>(`/api/products/${event.productId}`);
+function EventWine({ event, wine }: { event: SaleEvent; wine: Wine }) {
   return (
-    wine && (
-      <>
-        <a href={`/console/stock/${wine.id}`}>{titleOf(wine)}</a>,{" "}
-        {money(event.price ?? wine.price)}. {text.perCustomer}: {event.perCustomer}.{" "}
-      </>
-    )
+    <>
+      <a href={`/console/stock/${wine.id}`}>{titleOf(wine)}</a>, {money(event.price ?? wine.price)}.{" "}
+      {text.perCustomer}: {event.perCustomer}.{" "}
+    </>
   );
 }
 

@@ -9,7 +9,7 @@ import { text } from "../text";
 
 const PACE = 10_000;
 
-/** The orders of a release that one person may have placed, side by side. */
+/** Shows groups of a release's orders that may have been placed by the same person. */
 export function Reviews({ of }: { of: string }) {
   const { data, isAway, reload } = useLoaded<ReviewGroup[]>(
     `/api/events/${of}/reviews`,

@@ -9,7 +9,10 @@ import { Rows } from "../Rows";
 import { Since } from "../Since";
 import { text } from "../text";
 
-/** Who would like more bottles of a sale event. Staff grant those that are open after its end. */
+/**
+ * Lists the customers who asked for more bottles. After the sale's end, staff can grant the wishes
+ * that are still open.
+ */
 export function Wishes({ event }: { event: SaleEvent }) {
   const path = `/api/events/${event.id}/wishes`;
   const wine = useLoaded<Wine>(`/api/products/${event.productId}`, () => 5_000);

@@ -1,7 +1,6 @@
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { Api, Term, Wine } from "../../common/api";
 import { fieldsOf } from "../../common/Field";
-import { titleOf } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { ProductCard } from "../../common/ProductCard";
 import { useAction } from "../../common/useAction";
@@ -14,33 +13,63 @@ import paths from "../paths.json";
 import { Section } from "../Section";
 import { text } from "../text";
 import { changesOf, WineFields } from "./WineFields";
+import { titleOf } from "../../common/wineTexts";
+import { sizeOf } from "../../common/pictures";
+import { useQuery } from "../../common/router";
 
 type Fields = Record<string, string>;
 
-/** The form for a new wine, beside its card on the shop's shelf. */
+/** The form for a new wine. With `?copy=` it begins as the next vintage of that wine. */
 export function NewWinePage() {
+  const id = useQuery()[0].get("copy");
+  const original = useLoaded<Wine>(id ? `/api/products/${encodeURIComponent(id)}` : undefined);
+  if (id && original.problem) return <Board title={text.noWines} />;
+  if (id && original.data?.id !== id) return <main id="main" class="page" aria-busy="true" />;
+  return <NewWine key={id} original={id ? original.data : undefined} />;
+}
+
+/** The numbers, the tasting note and the scores belong to one vintage. So do the photos, which the
+ * form does not copy. */
+const nextVintageOf = (wine: Wine): Wine => ({
+  ...wine,
+  vintage: wine.vintage && wine.vintage + 1,
+  sku: null,
+  tastingNote: null,
+  tastingNoteKo: null,
+  scores: [],
+  lwin: wine.lwin?.slice(0, 7) ?? null,
+});
+
+/** The form, beside the wine's card on the shop's shelf. */
+function NewWine({ original }: { original: Wine | undefined }) {
   const [typed, setTyped] = useState<Fields>({});
+  const form = useRef<HTMLFormElement>(null);
+  const read = () => setTyped(Object.fromEntries(new FormData(form.current!)) as Fields);
+  useEffect(read, []);
   const terms = useLoaded<Api["Terms"]>("/api/products/terms").data;
   const { isBusy, problem, run } = useAction();
   const add = (event: SubmitEvent) => {
     const filled = Object.entries(fieldsOf(event)).filter(([, value]) => value.trim());
-    const body = changesOf(Object.fromEntries(filled));
+    const { forSale, ...fields } = Object.fromEntries(filled);
+    const body = { ...changesOf(fields), forSale: forSale === "on" };
     void run(async () => {
       const wine = await postOnce<Wine>("/api/products", body);
-      goWith(`${paths.stock}/${wine.id}`, text.wineAdded(titleOf(wine)));
+      goWith(
+        `${paths.stock}/${wine.id}`,
+        (body.forSale ? text.wineAdded : text.wineAddedOffSale)(titleOf(wine)),
+      );
     });
   };
   return (
     <Board title={text.areas.newWine} aside={<a href={paths.stock}>{text.manyWines}</a>}>
       <Section title={text.wine} span={7}>
-        <form
-          class="stack"
-          onInput={({ currentTarget }) =>
-            setTyped(Object.fromEntries(new FormData(currentTarget)) as Fields)
-          }
-          onSubmit={add}
-        >
-          <WineFields terms={terms} />
+        <form class="stack" ref={form} onInput={read} onSubmit={add}>
+          {original && <p class="notice">{text.copyOf(titleOf(original))}</p>}
+          <WineFields wine={original && nextVintageOf(original)} terms={terms} isNew />
+          <label class="check">
+            <input type="checkbox" name="forSale" defaultChecked={original?.forSale ?? true} />
+            <span>{text.sellAtOnce}</span>
+          </label>
           <FileFailure of={problem} />
           <div class="row">
             <button class="button primary" aria-disabled={isBusy}>
@@ -52,32 +81,55 @@ export function NewWinePage() {
       </Section>
       <Section title={text.asCustomersWillSee} span={5}>
         <ul class={`wine-preview ${typed["initialStock"] ? "" : "uncounted"}`} inert>
-          <ProductCard wine={draftOf(typed, terms)} release={undefined} Heading="h3" />
+          <ProductCard wine={draftOf(typed, terms)} Heading="h3" />
         </ul>
       </Section>
     </Board>
   );
 }
 
-/** The wine as the API would answer it, with the labels of the fields that are still empty. */
+/**
+ * Builds the wine as the API would return it, for the preview. Empty fields show their labels as
+ * placeholders.
+ */
 function draftOf(typed: Fields, terms: Api["Terms"] | undefined): Wine {
   const entered = changesOf(typed) as Partial<Wine> & { initialStock?: number };
   const { country = "", region = "", initialStock = 1 } = entered;
   const localized = (to: keyof Term) => ({
     country: translated(country, terms?.countries, to) || messages.shelf.country,
-    region: translated(region, terms?.regions, to) || text.region,
+    region: translated(region, terms?.regions, to),
     grapes: [],
+    pairings: [],
+    critics: [],
   });
+  const { name = text.name, producer = text.producer, nameKo, producerKo } = entered;
   return {
-    name: text.name,
-    producer: text.producer,
+    title: draftTitle(producer, name, entered),
+    titleKo: draftTitle(producerKo ?? producer, nameKo ?? name, entered),
+    name,
+    producer,
     type: "RED",
     price: 0,
     waiting: 0,
     ...entered,
-    available: initialStock,
+    forSale: !!typed["forSale"],
+    available: typed["forSale"] ? initialStock : 0,
     localized: { en: localized("en"), ko: localized("ko") },
   } as Wine;
+}
+
+/**
+ * Approximates the title for the preview. product-service writes the real one when the wine is
+ * saved.
+ */
+function draftTitle(
+  producer: string,
+  name: string,
+  { vintage, bottleMl = 750, packSize = 1 }: Partial<Wine>,
+) {
+  const joined = `${producer}\n${name}`.replace(/(^| )(.+)\n\2( |$)/i, "$1$2$3").replace("\n", " ");
+  const title = [name.includes(producer) ? name : joined, vintage].join(" ").trim();
+  return bottleMl === 750 && packSize === 1 ? title : `${title}, ${sizeOf({ bottleMl, packSize })}`;
 }
 
 /** The drawn bottle depends on the English names. */

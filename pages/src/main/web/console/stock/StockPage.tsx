@@ -1,25 +1,29 @@
 import type { Wine, WineType } from "../../common/api";
 import { number, money } from "../../common/format";
-import { titleOf } from "../../common/pictures";
 import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
 import { messages } from "../../messages";
 import type { Replenishment } from "../api";
 import { Board } from "../Board";
 import paths from "../paths.json";
-import { Rows } from "../Rows";
+import { Rows, useSearch } from "../Rows";
 import { Since } from "../Since";
 import { has } from "../staff";
 import { text } from "../text";
 import { WineFile } from "./WineFile";
+import { titleOf } from "../../common/wineTexts";
+import { FacetChoices } from "../../common/FacetChoices";
+import { FacetFilters, FACETS } from "../../common/FacetFilters";
+import { useLoaded } from "../../common/useLoaded";
 
 export function StockPage() {
   const [query] = useQuery();
-  const search = new URLSearchParams({ sort: query.get("sort") ?? "available", size: "25" });
-  for (const name of ["q", "type"]) {
-    const value = query.get(name);
-    if (value) search.set(name, value);
-  }
+  // The results of typed words are sorted by how well they match, unless another order is chosen.
+  const isTyped = query.has("q");
+  const search = useSearch(["q", "type", "forSale", "sort", ...Object.keys(FACETS)], {
+    size: "25",
+    ...(!isTyped && { sort: "available" }),
+  });
   return (
     <Board
       title={text.areas.stock}
@@ -31,7 +35,7 @@ export function StockPage() {
         )
       }
     >
-      <SearchForm label={text.find} hint={messages.shelf.searchHint}>
+      <SearchForm label={text.find} hint={text.wineSearchHint}>
         <Select
           name="type"
           label={messages.shelf.type}
@@ -41,14 +45,27 @@ export function StockPage() {
           ]}
         />
         <Select
+          name="forSale"
+          label={text.state}
+          options={[
+            ["", text.anyState],
+            ["true", text.onSale],
+            ["false", messages.shelf.offSale],
+          ]}
+        />
+        <Select
           name="sort"
           label={messages.shelf.sort}
           options={[
-            ["", text.fewestFirst],
+            ["", isTyped ? messages.shelf.sorts.best : text.fewestFirst],
+            ...(isTyped || query.get("sort") === "available"
+              ? [["available", text.fewestFirst] satisfies [string, string]]
+              : []),
             ["name", messages.shelf.sorts.name],
             ["newest", messages.shelf.sorts.newest],
           ]}
         />
+        <FacetFilters search={search} Choices={FacetChoices} />
       </SearchForm>
       <Rows<Wine>
         title={text.wines}
@@ -59,7 +76,8 @@ export function StockPage() {
             title: text.wine,
             cell: (wine) => <a href={`/console/stock/${wine.id}`}>{titleOf(wine)}</a>,
           },
-          { title: text.producer, cell: ({ producer }) => producer },
+
+          { title: text.sku, cell: ({ sku }) => sku },
           { title: messages.shelf.price, cell: ({ price }) => money(price), isAmount: true },
           { title: text.left, cell: ({ available }) => number(available), isAmount: true },
           { title: text.inQueue, cell: ({ waiting }) => number(waiting), isAmount: true },
@@ -73,6 +91,11 @@ export function StockPage() {
   );
 }
 
+function WineLink({ id }: { id: string }) {
+  const wine = useLoaded<Wine>(`/api/products/${id}`).data;
+  return <a href={`${paths.stock}/${id}`}>{wine ? titleOf(wine) : text.wine}</a>;
+}
+
 /** The requests to the factory. */
 export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
   <Rows<Replenishment>
@@ -81,12 +104,8 @@ export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
     path={`/api/replenishments?size=10${of ? `&productId=${of}` : ""}`}
     idOf={({ id }) => id}
     columns={[
-      {
-        title: text.wine,
-        cell: ({ productId, quantity }) => (
-          <a href={`/console/stock/${productId}`}>{messages.bottles(quantity)}</a>
-        ),
-      },
+      { title: text.wine, cell: ({ productId }) => <WineLink id={productId} /> },
+      { title: text.bottles, cell: ({ quantity }) => number(quantity), isAmount: true },
       {
         title: text.state,
         cell: ({ status, attempts, lastError }) => (

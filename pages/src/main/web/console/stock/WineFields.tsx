@@ -2,44 +2,64 @@ import { useId, useState } from "preact/hooks";
 import type { Api, Term, Wine, WineType } from "../../common/api";
 import { Field } from "../../common/Field";
 import { language } from "../../common/language";
-
 import { messages } from "../../messages";
+import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
+import { ScoreFields, splitScores } from "./ScoreFields";
 
 const NUMBERS = [
   "vintage",
   "bottleMl",
   "packSize",
   "abv",
-  "price",
+
   "initialStock",
   "reorderPoint",
   "reorderQuantity",
 ];
 
-const REMOVABLE = ["nameKo", "producerKo", "descriptionKo", "sku"];
+const REMOVABLE = [
+  "nameKo",
+  "producerKo",
+  "descriptionKo",
+  "tastingNote",
+  "tastingNoteKo",
+  "sku",
+  "barcode",
+  "abv",
+];
+const LISTS = ["grapes", "pairings"];
+const EMPTIABLE = [...REMOVABLE, ...LISTS, "region"];
 
 /** Converts the form's values for the API. Empty fields are left out, or removed if they
  * can be. */
-export function changesOf(fields: Record<string, string>): Record<string, unknown> {
+export function changesOf(form: Record<string, string>): Record<string, unknown> {
+  const [scores, fields] = splitScores(form);
   const isBlend = fields["nonVintage"] === "true";
   const filled = Object.entries({ nonVintage: "false", ...fields }).filter(
     ([name, value]) =>
-      (value !== "" || REMOVABLE.includes(name)) && !(isBlend && name === "vintage"),
+      (value !== "" || EMPTIABLE.includes(name)) && !(isBlend && name === "vintage"),
   );
-  return Object.fromEntries(
+  const changes = Object.fromEntries(
     filled.map(([name, value]) => {
       if (name === "nonVintage") return [name, isBlend];
-      if (REMOVABLE.includes(name)) return [name, value.trim() || null];
+      if (REMOVABLE.includes(name) && !value.trim()) return [name, null];
+      if (name === "price") return [name, amountOf(value)];
       if (NUMBERS.includes(name)) return [name, Number(value)];
-      if (name === "grapes") return [name, value.split(",").flatMap((grape) => grape.trim() || [])];
-      return [name, value];
+      if (LISTS.includes(name)) return [name, namesIn(value)];
+      return [name, REMOVABLE.includes(name) ? value.trim() : value];
     }),
   );
+  return scores ? { ...changes, scores } : changes;
 }
 
-/** The fields of a new or existing wine. Those that most wines do without are folded away. */
-export function WineFields({ wine, terms }: { wine?: Wine; terms: Terms | undefined }) {
+/** The names in a field that has commas between them. */
+export const namesIn = (value: string) => value.split(",").flatMap((name) => name.trim() || []);
+
+type Props = { wine: Wine | undefined; terms: Terms | undefined; isNew?: boolean };
+
+/** The fields of a new or existing wine. Fields that most wines do not need are folded away. */
+export function WineFields({ wine, terms, isNew = false }: Props) {
   const { facts } = messages.wine;
   return (
     <>
@@ -65,6 +85,13 @@ export function WineFields({ wine, terms }: { wine?: Wine; terms: Terms | undefi
           maxLength={200}
           defaultValue={wine?.producer}
           required
+        />
+        <Field
+          name="producerKo"
+          label={text.inKorean(text.producer)}
+          hint={text.optional}
+          maxLength={200}
+          defaultValue={wine?.producerKo ?? ""}
         />
         <div class="field">
           <label for="type">{facts.type}</label>
@@ -101,6 +128,7 @@ export function WineFields({ wine, terms }: { wine?: Wine; terms: Terms | undefi
           hint={text.countryHint}
           value={wine?.country}
           terms={terms?.countries}
+          required
         />
         <Listed
           name="region"
@@ -116,11 +144,18 @@ export function WineFields({ wine, terms }: { wine?: Wine; terms: Terms | undefi
           value={wine?.grapes.join(", ")}
           terms={terms?.grapes}
         />
-        <Amount name="abv" label={text.alcohol} value={wine?.abv} step="0.1" isRequired />
-        <Amount name="price" label={text.price} value={wine?.price} isRequired />
-        {!wine && <Amount name="initialStock" label={text.initialStock} isRequired />}
+        <Amount
+          name="abv"
+          label={text.alcohol}
+          hint={text.optional}
+          value={wine?.abv}
+          step="0.01"
+        />
+        <MoneyField name="price" label={text.price} initial={wine?.price} required />
+        {isNew && <Amount name="initialStock" label={text.initialStock} isRequired />}
       </div>
-      {/* The browser cannot point at a wrong field that is folded away. */}
+      {/* The browser cannot show a validation message for a field that is folded away, so an
+         invalid field unfolds its section. */}
       <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
         <summary>{text.moreWineFields}</summary>
         <div class="wine-fields">
@@ -143,17 +178,60 @@ export function WineFields({ wine, terms }: { wine?: Wine; terms: Terms | undefi
             defaultValue={wine?.descriptionKo ?? ""}
           />
           <Field name="sku" label={text.sku} maxLength={60} defaultValue={wine?.sku ?? ""} />
+          <Field
+            name="barcode"
+            label={text.barcode}
+            hint={text.barcodeHint}
+            inputmode="numeric"
+            pattern="\d{8}|\d{12,14}"
+            defaultValue={wine?.barcode ?? ""}
+          />
           <Field name="lwin" label="LWIN" hint={text.lwinHint} defaultValue={wine?.lwin ?? ""} />
           <Amount name="reorderPoint" label={text.reorderPoint} />
           <Amount name="reorderQuantity" label={text.reorderQuantity} />
-          <Field
-            name="producerKo"
-            label={text.inKorean(text.producer)}
-            defaultValue={wine?.producerKo ?? ""}
+        </div>
+      </details>
+      <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
+        <summary>{text.tastingFields}</summary>
+        <div class="stack">
+          <div class="wine-fields">
+            <Note name="tastingNote" label={facts.tastingNote} value={wine?.tastingNote} />
+            <Note
+              name="tastingNoteKo"
+              label={text.inKorean(facts.tastingNote)}
+              value={wine?.tastingNoteKo}
+            />
+          </div>
+          <Listed
+            name="pairings"
+            label={text.pairings}
+            hint={text.termsHint}
+            value={wine?.pairings?.join(", ")}
+            terms={terms?.foods}
           />
+          <ScoreFields scores={wine?.scores ?? []} critics={terms?.critics ?? []} />
         </div>
       </details>
     </>
+  );
+}
+
+type NoteProps = { name: string; label: string; value: string | null | undefined };
+
+function Note({ name, label, value }: NoteProps) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <textarea
+        class="input"
+        id={id}
+        name={name}
+        rows={4}
+        maxLength={4000}
+        defaultValue={value ?? ""}
+      />
+    </div>
   );
 }
 
@@ -162,9 +240,12 @@ type Terms = Api["Terms"];
 type ListedProps = Record<"name" | "label" | "hint", string> & {
   value: string | undefined;
   terms: Term[] | undefined;
+  required?: boolean;
 };
 
-/** Offers the listed terms for what follows the last comma. */
+/**
+ * A field for a comma-separated list, which suggests known terms for the part after the last comma.
+ */
 function Listed({ value = "", terms = [], ...field }: ListedProps) {
   const list = useId();
   const [typed, setTyped] = useState(value);
@@ -178,7 +259,6 @@ function Listed({ value = "", terms = [], ...field }: ListedProps) {
         defaultValue={value}
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         onFocus={({ currentTarget }) => setTyped(currentTarget.value)}
-        required
       />
       <datalist id={list}>
         {terms.map((term) => (

@@ -1,42 +1,75 @@
-import { withVintage } from "../../common/pictures";
 import { useState } from "preact/hooks";
-import { postOnce } from "../../common/postOnce";
+import type { Api } from "../../common/api";
+import { Failure } from "../../common/Failure";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import type { ImportedWines } from "../api";
+import { useLoaded } from "../../common/useLoaded";
 import { download } from "../download";
 import { FileFailure } from "../FileFailure";
+import { FileImport, type ChosenFile } from "../FileImport";
 import { Section } from "../Section";
-import { Table } from "../Board";
 import { text } from "../text";
-import { FileField } from "./FileField";
+import { ImportOptions, optionsOf } from "./ImportOptions";
+import { ImportPreview } from "./ImportPreview";
+import { ImportProgress, JOBS } from "./ImportProgress";
 
 const IMPORTS = "/api/products/imports";
-const CSV = { "Content-Type": "text/csv" };
+const PACE = 1_000;
 
-/** All wines as a file, and back. What a file would change is shown before it is done. */
+/** The other fields are shown only if the file has a column for them, or on request. */
+const MAIN_FIELDS = [
+  "name",
+  "producer",
+  "type",
+  "country",
+  "region",
+  "grapes",
+  "vintage",
+  "bottleMl",
+  "abv",
+  "price",
+  "initialStock",
+  "sku",
+  "barcode",
+];
+
+type Previewed = { file: ChosenFile; query: string; preview: Api["ImportPreview"] };
+
+/**
+ * Exports all wines as a file, and imports a list of wines. An import shows what it would do, and
+ * then runs in the background.
+ */
 export function WineFile() {
-  const [file, setFile] = useState("");
-  const [result, setResult] = useState<{ isDone: boolean; wines: ImportedWines }>();
-  const { isBusy, problem, run } = useAction();
+  const words = text.wineImport;
+  const [previewed, setPreviewed] = useState<Previewed>();
+  const [startedId, setStartedId] = useState<string>();
+  const jobs = useLoaded<Api["ImportJob"][]>(JOBS, ([latest]) =>
+    latest?.status === "RUNNING" ? PACE : undefined,
+  );
+  const latest = jobs.data?.[0];
+  const downloading = useAction();
+  const starting = useAction();
 
-  const preview = (chosen: File) =>
-    run(async () => {
-      setResult(undefined);
-      const content = await textOf(chosen);
-      const wines = await call<ImportedWines>("POST", `${IMPORTS}?dryRun=true`, {
-        body: content,
-        headers: CSV,
-      });
-      setFile(content);
-      setResult({ isDone: false, wines });
+  const showPreview = async (file: ChosenFile, inputs: Record<string, string>) => {
+    setPreviewed(undefined);
+    const query = String(new URLSearchParams({ ...file.query, ...optionsOf(inputs) }));
+    const { body, headers } = file;
+    setPreviewed({
+      file,
+      query,
+      preview: await call("POST", `${IMPORTS}/preview?${query}`, { body, headers }),
     });
-  const store = () =>
-    run(async () => {
-      const wines = await postOnce<ImportedWines>(IMPORTS, file, CSV);
-      setResult({ isDone: true, wines });
+  };
+  // The imports are loaded again even if the answer is lost, because this one may have started.
+  const start = ({ file: { body, headers }, query }: Previewed) =>
+    starting.run(async () => {
+      const job = await call<Api["ImportJob"]>("POST", `${JOBS}?${query}`, {
+        body,
+        headers,
+      }).finally(jobs.reload);
+      setPreviewed(undefined);
+      setStartedId(job.id);
     });
-
   return (
     <Section
       title={text.wineFile}
@@ -44,73 +77,47 @@ export function WineFile() {
         <button
           class="button"
           type="button"
-          onClick={() => void run(() => download("/api/products", "wines.csv"))}
+          onClick={() => void downloading.run(() => download("/api/products", "wines.csv"))}
         >
           {text.downloadWines}
         </button>
       }
     >
       <div class="stack">
-        <FileField
-          accept=".csv,text/csv"
-          label={text.chooseFile}
-          hint={text.wineFileDetail}
-          onChoose={(chosen) => void preview(chosen)}
-        />
-        <FileFailure of={problem} />
-        {result && !problem && (
+        <Failure of={downloading.problem} />
+        <FileImport
+          key={startedId}
+          columnsPath={`${IMPORTS}/columns`}
+          label={words.chooseFile}
+          hint={words.fileHint}
+          fields={words.fields}
+          mainFields={MAIN_FIELDS}
+          button={words.showPreview}
+          action={showPreview}
+          onChange={() => setPreviewed(undefined)}
+          staysOpen
+        >
+          <ImportOptions onChange={() => setPreviewed(undefined)} />
+        </FileImport>
+        {previewed && (
           <>
-            <p role="status">
-              {result.wines.rows.length === 0 && result.wines.unchanged > 0
-                ? text.importedBefore
-                : text.imported(result.isDone, result.wines)}
-            </p>
-            <Changes of={result.wines} />
-            {!result.isDone && result.wines.rows.length > 0 && (
-              <button
-                class="button primary"
-                type="button"
-                aria-disabled={isBusy}
-                onClick={() => void store()}
-              >
-                {text.importNow}
-              </button>
-            )}
+            <ImportPreview
+              of={previewed.preview}
+              isBusy={starting.isBusy}
+              onImport={() => void start(previewed)}
+            />
+            <FileFailure of={starting.problem} />
           </>
+        )}
+        {latest && (!previewed || latest.status === "RUNNING") && (
+          <ImportProgress
+            key={latest.id}
+            job={latest}
+            isOwn={latest.id === startedId}
+            onStop={jobs.reload}
+          />
         )}
       </div>
     </Section>
   );
-}
-
-const Changes = ({ of: { rows } }: { of: ImportedWines }) => (
-  <Table label={text.wineFile}>
-    <tbody>
-      {rows.map(({ row, name, vintage, changes }) => (
-        <tr key={row}>
-          <td class="amount">{row}</td>
-          <th scope="row">{withVintage(name, vintage)}</th>
-          <td>
-            {changes
-              ? changes.map(({ field, from = "–", to = "–" }) => (
-                  <div>
-                    {field}: {from} → <b>{to}</b>
-                  </div>
-                ))
-              : text.newWine}
-          </td>
-        </tr>
-      ))}
-    </tbody>
-  </Table>
-);
-
-/** Korean spreadsheets save in EUC-KR unless they are told otherwise. */
-export async function textOf(file: File) {
-  const bytes = await file.arrayBuffer();
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("euc-kr").decode(bytes);
-  }
 }

@@ -2,9 +2,8 @@ import { useState } from "preact/hooks";
 import type { Api, Wine } from "../../common/api";
 import { Change } from "../../common/Change";
 import { Field } from "../../common/Field";
-import { number } from "../../common/format";
+import { money, number } from "../../common/format";
 import { Page } from "../../common/Page";
-import { titleOf } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -21,6 +20,8 @@ import { text } from "../text";
 import { Replenishments } from "./StockPage";
 import { Amount, changesOf, WineFields } from "./WineFields";
 import { WinePhoto } from "./WinePhoto";
+import { titleOf } from "../../common/wineTexts";
+import { CaseNotice } from "./CaseNotice";
 
 export function WinePage({ id }: { id: string }) {
   const path = `/api/products/${id}`;
@@ -43,15 +44,21 @@ export function WinePage({ id }: { id: string }) {
       <div class="board">
         <header class="row">
           <h1 class="name">{title}</h1>
-          <span class="soft">{wine.data.producer}</span>
+
           <a class="push" href={`/products/${id}`}>
             {text.asCustomersSee}
           </a>
+          {has() && (
+            <a class="button" href={`${paths.newWine}?copy=${id}`}>
+              {text.nextVintage}
+            </a>
+          )}
           {has() && (
             <DeleteButton name={title} path={path} detail={text.undo.wine} list={paths.stock} />
           )}
         </header>
         <Outcome />
+        <CaseNotice of={wine.data} />
         {stock.data && <StockBar stock={stock.data} />}
         <Rows<Movement>
           title={text.ledger}
@@ -133,6 +140,18 @@ export function WinePage({ id }: { id: string }) {
                   </div>
                 )}
               </Change>
+              {wine.data.priceBefore && (
+                <Change
+                  title={text.hideCut}
+                  button={text.hideCutNow}
+                  action={async () => {
+                    await call("PATCH", path, { body: { priceBefore: null } });
+                    await wine.reload();
+                  }}
+                >
+                  <p>{text.cutShown(money(wine.data.priceBefore))}</p>
+                </Change>
+              )}
               <Change
                 title={text.editWine}
                 button={text.save}

@@ -1,10 +1,10 @@
-import { number, smallestUnit } from "../../common/format";
+import { number } from "../../common/format";
 import { s, t } from "./translate";
 
 /** Coupon campaigns. */
 export const coupons = {
   campaigns: t("Campaigns", "쿠폰 행사"),
-  noCampaigns: t("There is no campaign.", "쿠폰 행사가 없습니다."),
+  noCampaigns: t("There are no campaigns.", "쿠폰 행사가 없습니다."),
   coupons: t("Coupons", "쿠폰 수"),
   discount: t("Discount", "할인"),
   until: t("Valid until", "유효 기간"),
@@ -20,12 +20,12 @@ export const coupons = {
     t(`Close “${name}” for good?`, `“${name}” 행사를 완전히 마감할까요?`),
   notGivenOut: (left: number) =>
     t(
-      `No more coupons are given out; ${number(left)} are left`,
+      `No more coupons will be issued; ${number(left)} are left`,
       `쿠폰을 더 주지 않습니다. ${number(left)}장이 남았습니다`,
     ),
   queueEnds: (waiting: number) =>
     t(
-      `${number(waiting)} customer${s(waiting)} in the queue get none, and are told so`,
+      `${number(waiting)} customer${s(waiting)} in the queue will be told that none are left`,
       `줄을 선 ${number(waiting)}명은 받지 못하고, 그렇게 안내를 받습니다`,
     ),
   discountsStay: t(
@@ -34,7 +34,7 @@ export const coupons = {
   ),
   revoke: (given: number) =>
     t(
-      `Also end the unused ones of ${number(given)} that customers have`,
+      `Also revoke the unused coupons among the ${number(given)} already issued`,
       `고객이 받은 ${number(given)}장 중 쓰지 않은 쿠폰도 무효로 하기`,
     ),
   newCampaign: t("New campaign", "새 쿠폰 행사"),
@@ -42,9 +42,5 @@ export const coupons = {
   amountOff: t("Amount", "금액"),
   percentOff: t("Percent", "퍼센트"),
   value: t("How much", "얼마나"),
-  valueHint: t(
-    `In ${smallestUnit} or percent, as chosen above`,
-    `위에서 고른 대로 ${smallestUnit}이나 퍼센트`,
-  ),
-  minimum: t(`For orders from, in ${smallestUnit}`, `최소 주문 금액, ${smallestUnit}`),
+  minimum: t("Minimum order", "최소 주문 금액"),
 };

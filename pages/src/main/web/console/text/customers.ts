@@ -5,29 +5,49 @@ import { s, t } from "./translate";
 /** Finding a customer, what happened to their orders, and ordering for them. */
 export const customers = {
   customers: {
-    hint: t("Name, phone, e-mail or order number", "이름, 전화번호, 이메일, 주문 번호"),
+    hint: t("Name, phone, email or order number", "이름, 전화번호, 이메일, 주문 번호"),
     howToFind: t(
-      "Who is calling? Type a part of the name or the email address, the last four digits of the phone number, or the number of an order or a parcel.",
+      "Who is calling? Enter part of the name or email address, the last four digits of the phone number, or the number of an order or a parcel.",
       "이름이나 이메일의 일부, 전화번호 뒤 네 자리, 주문 번호 또는 운송장 번호를 입력하세요.",
     ),
     found: t("Customers found", "검색 결과"),
     none: t(
-      "No customer matches. Phone numbers are known only from deliveries: try the name or the email address.",
+      "No customers match. We only know phone numbers from deliveries, so try the name or the email address.",
       "맞는 고객이 없습니다. 전화번호는 배송 주문에만 있으니 이름이나 이메일로 찾아보세요.",
     ),
     more: t(
-      "There may be more. Type more of it.",
+      "There may be more matches. Keep typing to narrow the search.",
       "결과가 더 있을 수 있습니다. 더 자세히 입력하세요.",
     ),
     delivery: t("Found in a delivery to", "일치하는 배송 정보"),
-    noAccount: t("No such account, or it was deleted", "없거나 탈퇴한 계정입니다"),
+    noAccount: t("This account does not exist or was deleted", "없거나 탈퇴한 계정입니다"),
+    formerContact: (name: string, locale: string) =>
+      t(
+        `${name} has deleted their account. We keep this address only while we may owe them money. Write in ${locale === "ko" ? "Korean" : "English"}:`,
+        `${name} 고객은 탈퇴했습니다. 이 주소는 환불할 금액이 남아 있을 수 있는 동안에만 보관합니다. ${locale === "ko" ? "한국어" : "영어"}로 연락하세요:`,
+      ),
+    limit: {
+      title: t("Limit on unpaid bottles", "미결제 수량 한도"),
+      applies: (bottles: number) =>
+        t(
+          `The customer can order ${number(bottles)} bottles before paying. Staff can order more for them.`,
+          `결제 전에 ${number(bottles)}병까지 주문할 수 있습니다. 직원이 대신 주문할 때는 한도가 없습니다.`,
+        ),
+      raisedBy: (name: string, day: string) =>
+        t(`${name} raised the limit on ${day}.`, `${day}에 ${name} 님이 한도를 올렸습니다.`),
+      raise: t("Raise the limit", "한도 올리기"),
+      bottles: t("Bottles, with those in cases", "병 수 (묶음 상품의 병 포함)"),
+      save: t("Set this limit", "이 한도로 저장"),
+      reset: t("Go back to the shop's limit", "기본 한도로 되돌리기"),
+      resetNow: t("Apply the shop's limit", "기본 한도 적용"),
+    },
     adult: t("age checked", "성인 인증 완료"),
     unconfirmed: t("address not confirmed", "이메일 미인증"),
     unconfirmedDetail: t(
-      "Until this customer opens the link in our confirmation email, releases, queues and coupons refuse them, and you cannot order for them. They can have the link sent again in the shop.",
+      "Until this customer opens the link in our confirmation email, they cannot enter releases, join queues or claim coupons, and you cannot order for them. They can request a new link on their account page.",
       "인증 메일의 링크를 열기 전에는 선착순 판매, 대기, 쿠폰을 이용할 수 없고 대신 주문할 수도 없습니다. 인증 메일은 고객이 쇼핑몰에서 다시 받을 수 있습니다.",
     ),
-    noOrders: t("This customer has not ordered.", "주문 내역이 없습니다."),
+    noOrders: t("This customer has no orders.", "주문 내역이 없습니다."),
     story: t("What happened", "진행 내용"),
     takenBy: t("Placed by staff", "접수한 직원"),
     placedBy: (name: string) =>
@@ -42,7 +62,7 @@ export const customers = {
     },
     waits: (place: string) =>
       t(
-        `${place} in the queue. An email follows when bottles come in.`,
+        `${place} in the queue. We will email the customer when bottles arrive.`,
         `대기 ${place}입니다. 입고되면 메일로 안내합니다.`,
       ),
     toPay: (due: string) =>
@@ -55,7 +75,7 @@ export const customers = {
         `Not paid by ${due}, so the wine went to other customers.`,
         `${due}까지 결제하지 않아 다른 고객에게 넘어갔습니다.`,
       ),
-    packed: t("Paid and packed; it has not left yet.", "포장을 마쳤고 아직 발송 전입니다."),
+    packed: t("Paid and packed, but not shipped yet.", "포장을 마쳤고 아직 발송 전입니다."),
     shipped: (carrier: string, numbers: string) =>
       t(`Sent with ${carrier}: ${numbers}.`, `${carrier} 발송: ${numbers}.`),
     ready: (due: string) =>
@@ -65,7 +85,7 @@ export const customers = {
       ),
     notCollected: (due: string) =>
       t(
-        `Not picked up by ${due}, so it was cancelled for a refund.`,
+        `Not picked up by ${due}, so it was cancelled and refunded.`,
         `${due}까지 수령하지 않아 취소 후 환불 대상이 되었습니다.`,
       ),
     refunded: t("Refunded in full after it had left the shop.", "출고 후 전액 환불 처리했습니다."),
@@ -87,11 +107,11 @@ export const customers = {
       OPERATOR: t("The shop cancelled it.", "매장에서 취소했습니다."),
       INELIGIBLE: t("This account could not buy it.", "구매 대상이 아닌 계정입니다."),
       OVERDUE: t(
-        "The shop's systems took too long: our fault.",
+        "Our systems took too long. This was not the customer's fault.",
         "쇼핑몰의 처리가 늦어져 취소되었습니다.",
       ),
       STOCK_LOST: t(
-        "The payment came after the bottles had gone to others, and is returned.",
+        "The payment arrived after the bottles had gone to other customers, so it is refunded.",
         "와인이 다른 고객에게 넘어간 뒤 결제되어 결제를 취소합니다.",
       ),
       WAIT_EXPIRED: t(
@@ -101,41 +121,41 @@ export const customers = {
     } satisfies Record<Reason, string>,
 
     events: t("Releases and allocations", "선착순 판매와 배정"),
-    noEvents: t("This customer has taken part in none.", "참여 내역이 없습니다."),
-    opened: (at: string, bottles: number) =>
-      t(`${at}, ${number(bottles)} bottle${s(bottles)} in all`, `${at}, 총 ${number(bottles)}병`),
+    noEvents: t("This customer has not taken part in any.", "참여 내역이 없습니다."),
+    opened: (at: string, units: number) =>
+      t(`${at}, ${number(units)} unit${s(units)} in all`, `${at}, 총 ${number(units)}개`),
     verdicts: {
-      toPay: (bottles: number) => t(`${bottles} to pay for`, `${bottles}병 결제 대기`),
-      bought: (bottles: number) => t(`bought ${bottles}`, `${bottles}병 구매`),
-      none: t("no bottle", "구매 못 함"),
-      noneYet: t("no bottle so far", "현재까지 구매 못 함"),
+      toPay: (units: number) => t(`${units} to pay for`, `${units}개 결제 대기`),
+      bought: (units: number) => t(`bought ${units}`, `${units}개 구매`),
+      none: t("no bottles", "구매 못 함"),
+      noneYet: t("no bottles so far", "현재까지 구매 못 함"),
     },
-    gotBottles: (at: string, bottles: number) =>
-      bottles > 0
-        ? t(`Got ${bottles} bottle${s(bottles)} at ${at}.`, `${at}에 ${bottles}병을 확보했습니다.`)
+    gotBottles: (at: string, units: number) =>
+      units > 0
+        ? t(`Got ${units} unit${s(units)} at ${at}.`, `${at}에 ${units}개를 확보했습니다.`)
         : t(`Ordered at ${at}.`, `${at}에 주문했습니다.`),
     soldOut: (at: string) =>
-      t(`Came at ${at}, when it was sold out.`, `${at}에 신청했으나 품절이었습니다.`),
+      t(`Arrived at ${at}, when it was sold out.`, `${at}에 신청했으나 품절이었습니다.`),
     lastSold: (at: string) =>
       t(`The last bottle had gone at ${at}.`, `마지막 병은 ${at}에 나갔습니다.`),
     inQueue: (at: string, place: string) =>
       t(
-        `Came at ${at}, when all bottles were taken, and is ${place} in the queue for those that come back.`,
+        `Arrived at ${at}, when all bottles were taken, and is ${place} in the queue for any that become available.`,
         `${at}에 신청했으나 남은 수량이 없어 취소분 대기 ${place}입니다.`,
       ),
     notServed: (at: string, place: string) =>
       t(
-        `Came at ${at}, when all bottles were taken, and queued. Too few came back: the customer was still ${place} when the queue ended.`,
+        `Arrived at ${at}, when all bottles were taken, and queued. Too few became available, and the customer was still ${place} when the queue ended.`,
         `${at}에 신청했으나 남은 수량이 없어 대기했습니다. 취소분이 모자라 ${place}에서 대기가 끝났습니다.`,
       ),
     tooEarly: (at: string, opening: string) =>
       t(
-        `Came too early, at ${at}: it opened at ${opening}.`,
+        `Arrived too early, at ${at}: it opened at ${opening}.`,
         `시작 전인 ${at}에 신청했습니다. 시작 시각은 ${opening}입니다.`,
       ),
     notOpen: (at: string) =>
       t(
-        `Came at ${at}, while it was paused or only open to VIP customers.`,
+        `Arrived at ${at}, while it was paused or only open to VIP customers.`,
         `${at}에 신청했으나 일시 중지 또는 VIP 전용 시간이었습니다.`,
       ),
     attempts: {
@@ -155,39 +175,42 @@ export const customers = {
           `${at}에 신청했으나 참여 대상이 아닙니다. 한 사람의 계정이 여러 개이면 하나만 참여할 수 있습니다.`,
         ),
       EVENT_CLOSED: (at: string) =>
-        t(`Came at ${at}, when it was over.`, `마감 뒤인 ${at}에 신청했습니다.`),
+        t(`Arrived at ${at}, when it was over.`, `마감 뒤인 ${at}에 신청했습니다.`),
     },
     noAttempt: t(
-      "No attempt of this account is recorded. Perhaps it was not signed in or not checked, or the page was closed in the waiting room.",
+      "There is no record of an attempt from this account. The customer may not have been signed in or verified, or may have closed the page in the waiting room.",
       "이 계정의 신청 기록이 없습니다. 로그인이나 인증 전이었거나 대기실에서 화면을 닫았을 수 있습니다.",
     ),
-    offered: (bottles: number, due: string) =>
-      bottles > 0
+    offered: (units: number, due: string) =>
+      units > 0
         ? t(
-            `Offered ${bottles} bottle${s(bottles)}, to take by ${due}.`,
-            `${due}까지 구매할 수 있도록 ${bottles}병을 배정했습니다.`,
+            `Offered ${units} unit${s(units)}, to be ordered by ${due}.`,
+            `${due}까지 구매할 수 있도록 ${units}개를 배정했습니다.`,
           )
         : t(
-            `On the list without a share: could only wish, until ${due}.`,
+            `On the list without a share, so could only make a wish until ${due}.`,
             `배정 수량 없이 ${due}까지 희망 수량만 신청할 수 있습니다.`,
           ),
     removed: t("The shop took this customer off the list.", "매장에서 명단에서 제외했습니다."),
     declined: t("The customer declined the offer.", "고객이 배정을 사양했습니다."),
     notTaken: t("The customer did not take the offer in time.", "기한 안에 구매하지 않았습니다."),
     wish: (wished: number, granted: number, isOver: boolean) =>
-      t(`Wished for ${wished} more: `, `${wished}병 추가 신청: `) +
+      t(`Wished for ${wished} more: `, `${wished}개 추가 신청: `) +
       (granted > 0
-        ? t(`${granted} granted.`, `${granted}병 승인.`)
+        ? t(`${granted} granted.`, `${granted}개 승인.`)
         : isOver
           ? t(
-              "none granted. Wishes get only what is left over.",
+              "none granted. Wishes are only met from leftover bottles.",
               "승인되지 않았습니다. 남는 수량만 배정합니다.",
             )
           : t("decided at the end, from what is left over.", "마감 후 남는 수량에서 배정합니다.")),
     calledOff: (message: string) =>
       t(`The shop called it off: “${message}”`, `매장에서 판매를 철회했습니다: “${message}”`),
 
-    noCoupons: t("No coupon, and none awaited.", "보유하거나 대기 중인 쿠폰이 없습니다."),
+    noCoupons: t(
+      "This customer has no coupons and is not queueing for any.",
+      "보유하거나 대기 중인 쿠폰이 없습니다.",
+    ),
     couponUsed: t("Used for", "사용한 주문:"),
     couponEnded: (day: string) => t(`Ended on ${day}.`, `${day}에 끝났습니다.`),
     couponAwaited: (place: string) => t(`${place} in the queue for it.`, `대기 ${place}입니다.`),
@@ -207,14 +230,14 @@ export const customers = {
       "재고가 부족합니다: 입고 대기로 접수",
     ),
     tooFew: t(
-      "Of one wine too few are left. Order it by itself to join its queue.",
+      "One of the wines does not have enough stock. Order it separately to join its queue.",
       "재고가 부족한 와인이 있습니다. 입고 대기는 따로 주문하세요.",
     ),
-    couponCode: t("Coupon code, if the customer names one", "쿠폰 번호 (고객이 알려 준 경우)"),
+    couponCode: t("Coupon code, if the customer has one", "쿠폰 번호 (고객이 알려 준 경우)"),
     asked: (name: string) =>
       t(`${name} has asked for this order`, `${name} 님이 이 주문을 요청했습니다`),
     place: (amount: string) => t(`Order for ${amount}`, `${amount} 주문하기`),
-    /** The storefront's words for these speak to the customer. */
+    /** The storefront has texts for these refusals too, but those address the customer. */
     refusals: {
       ADULT_CHECK_REQUIRED: t(
         "This customer has not passed the age check, and staff cannot do it for them. Ask them to sign in and identify themselves.",
@@ -222,19 +245,15 @@ export const customers = {
       ),
       CUSTOMER_NOT_FOUND: t("This account was deleted.", "탈퇴한 계정입니다."),
       EMAIL_NOT_CONFIRMED: t(
-        "This customer has not confirmed the email address.",
+        "This customer has not confirmed their email address.",
         "이메일을 인증하지 않은 고객입니다.",
       ),
-      UNPAID_LIMIT_REACHED: t(
-        "The customer would have too many unpaid bottles. Order fewer, or have an earlier order paid or cancelled.",
-        "미결제 수량 한도를 넘습니다. 수량을 줄이거나 이전 주문을 결제 또는 취소해야 합니다.",
-      ),
       RESERVATION_LIMIT_REACHED: t(
-        "One customer cannot queue for so many bottles.",
+        "One customer cannot queue for this many bottles.",
         "한 고객이 대기할 수 있는 수량을 넘습니다.",
       ),
       ORDERING_PAUSED: t(
-        "Several orders of this customer were not paid, so new ones are paused for a while.",
+        "This customer has left several orders unpaid, so new orders are paused for a while.",
         "미결제로 끝난 주문이 많아 잠시 주문할 수 없는 고객입니다.",
       ),
     } as Record<string, string>,

@@ -1,25 +1,46 @@
-import type { Area } from "../staff";
+import type { Area, Group } from "../staff";
 import { t } from "./translate";
 
-/** The menu, and what the console says instead of a page. */
+/** The menu, and the messages that the console shows when it cannot show a page. */
 export const frame = {
-  menu: t("Operations", "운영 메뉴"),
+  menu: t("Menu", "메뉴"),
+  groups: {
+    orders: t("Orders", "주문"),
+    customers: t("Customers", "고객"),
+    selling: t("Selling", "판매"),
+    wines: t("Wines", "와인"),
+    settings: t("Settings", "설정"),
+    machinery: t("Technical", "기술 관리"),
+  } satisfies Record<Exclude<Group, "start">, string>,
   areas: {
     overview: t("Today", "오늘"),
     customers: t("Customers", "고객"),
+    customerGroups: t("Groups", "고객 그룹"),
+    customerImport: t("Import customers", "고객 가져오기"),
     packing: t("Packing", "포장"),
+    deliveries: t("Deliveries", "배송"),
     pickup: t("Pick-up", "방문 수령"),
     returns: t("Returns", "반품"),
     payments: t("Payments", "결제"),
     orders: t("Orders", "주문"),
     events: t("Releases", "선착순 판매"),
     allocations: t("Allocations", "배정"),
+    announcements: t("Announcements", "소식 보내기"),
     stock: t("Stock", "재고"),
     newWine: t("Add a wine", "와인 등록"),
+    wineTerms: t("Translations", "용어 번역"),
     coupons: t("Coupons", "쿠폰"),
+    sales: t("Sales", "판매 현황"),
+    opening: t("Opening checklist", "오픈 체크리스트"),
+    settings: t("Shop and seller", "쇼핑몰 정보"),
+    deliverySettings: t("Delivery and stores", "배송과 매장"),
+    orderSettings: t("Rules for orders", "주문 규칙"),
+    legalSettings: t("Terms and privacy", "약관과 개인정보"),
+    settingsHistory: t("History of settings", "설정 변경 내역"),
     holidays: t("Holidays", "휴무"),
     mails: t("Emails", "메일"),
     system: t("System", "시스템"),
+    sagas: t("Order processing", "주문 처리 과정"),
     deadLetters: t("Dead letters", "실패 메시지"),
     audit: t("Audit", "점검"),
     staff: t("Staff", "직원"),
@@ -32,6 +53,6 @@ export const frame = {
       `You are signed in as ${email}. An administrator can give this account a role.`,
       `${email} 계정으로 로그인했습니다. 관리자가 이 계정에 권한을 줄 수 있습니다.`,
     ),
-  notFound: t("There is no such page", "없는 화면입니다"),
-  away: t("The shop does not answer", "연결할 수 없습니다"),
+  notFound: t("Page not found", "없는 화면입니다"),
+  away: t("The shop is not responding", "연결할 수 없습니다"),
 };

@@ -10,13 +10,13 @@ export const system = {
           `${faults.join(", ").replace(/^./, (first) => first.toUpperCase())}. Everything else is fine`,
           `${faults.join(", ")}. 나머지는 정상입니다`,
         ),
-  silent: (service: string) => t(`${service} does not answer`, `${service} 응답 없음`),
+  silent: (service: string) => t(`${service} is not responding`, `${service} 응답 없음`),
   broken: (rules: number) => t(`${rules} rule${s(rules)} broken`, `규칙 ${rules}개 어긋남`),
   stuck: (orders: number) => t(`${orders} order${s(orders)} stuck`, `멈춘 주문 ${orders}건`),
   letters: (count: number) => t(`${count} message${s(count)} failed`, `실패 메시지 ${count}건`),
   mailsFailed: (count: number) =>
     t(`${count} email${s(count)} not delivered`, `보내지 못한 메일 ${count}통`),
-  updatesItself: t("This page updates by itself", "자동으로 갱신됩니다"),
+  updatesItself: t("This page updates automatically", "자동으로 갱신됩니다"),
   perMinute: t("Orders finished per minute", "분당 끝난 주문"),
   outcomes: {
     paid: t("paid", "결제"),

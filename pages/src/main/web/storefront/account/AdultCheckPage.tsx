@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { messages } from "../../messages";
+import { adultCheckTexts } from "../../messages/adultCheck";
 import type { IdentificationWindow } from "../../common/api";
 import { Page } from "../../common/Page";
 import { go, inShop, useQuery } from "../../common/router";
@@ -17,7 +17,7 @@ export function AdultCheckPage() {
   const { isBusy, problem, run } = useAction();
   const agency = useLoaded<IdentificationWindow>("/api/users/me/identification");
   const hasWindow = agency.data?.parameters.provider !== undefined;
-  const text = messages.adultCheck;
+  const text = adultCheckTexts;
   useEffect(() => {
     if (hasWindow) location.replace(`/identify?${query}`);
   }, [hasWindow]);

@@ -4,7 +4,7 @@ import { accountTexts } from "../../messages/account";
 import { orderTexts } from "../../messages/orders";
 import type { Campaign, Claim, Coupon, Discount, PageOf } from "../../common/api";
 import { now } from "../../common/clock";
-import { isInWon, money, number, smallestUnit, time } from "../../common/format";
+import { isInWon, money, number, time, won } from "../../common/format";
 import { useSecondsLeft } from "../../common/Countdown";
 import { isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
@@ -80,7 +80,7 @@ function Offer({ campaign, reload, onCoupon }: OfferProps) {
   const isEarly = useSecondsLeft(campaign.validFrom) > 0;
   const [isBack, setBack] = useState(mayHavePlace(campaign.id));
   const claim = useLoaded<Claim>(isBack ? `${path}/me` : undefined);
-  /** Null once the customer has left the queue. */
+  /** The claim is null once the customer has left the queue. */
   const [answer, setClaim] = useState<Claim | null>();
   const current = answer === undefined ? claim.data : answer;
   const { isBusy, problem, run } = useAction();
@@ -157,6 +157,6 @@ function Own({ coupon, name }: { coupon: Coupon; name: string }) {
 const Value = ({ of: { type, value } }: { of: Discount }) => (
   <p class="value">
     {type === "PERCENT" || isInWon ? number(value) : money(value)}
-    <small>{type === "PERCENT" ? "%" : isInWon && smallestUnit}</small>
+    <small>{type === "PERCENT" ? "%" : isInWon && won}</small>
   </p>
 );

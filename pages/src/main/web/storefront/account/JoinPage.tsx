@@ -4,10 +4,11 @@ import { language } from "../../common/language";
 import { Page } from "../../common/Page";
 import { postOnce } from "../../common/postOnce";
 import { useQuery } from "../../common/router";
-import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { logIn } from "../../common/member";
 import { useAction } from "../../common/useAction";
+import { AdvertisingConsent } from "./Advertising";
+import { SignUpFailure, signUpOrClaim } from "./ClaimPage";
 import { NewPassword } from "./NewPassword";
 import { ProviderButtons, useProviders } from "./Providers";
 import { withProofOfWork } from "./proofOfWork";
@@ -18,10 +19,11 @@ export function JoinPage() {
   const providers = useProviders();
   const text = accountTexts.join;
   const join = (event: SubmitEvent) => {
-    const { name = "", email = "", password = "" } = fieldsOf(event);
+    const { name = "", email = "", password = "", advertising } = fieldsOf(event);
     void run(async () => {
-      await withProofOfWork((proof) =>
-        postOnce("/api/users", { name, email, password, locale: language, proof }),
+      const body = { name, email, password, locale: language, advertising: !!advertising };
+      await signUpOrClaim(email, () =>
+        withProofOfWork((proof) => postOnce("/api/users", { ...body, proof })),
       );
       await logIn({ email, password }, query.get("then"));
     });
@@ -33,17 +35,18 @@ export function JoinPage() {
       <form class="stack wide" onSubmit={join}>
         <h1>{text.title}</h1>
         <ProviderButtons providers={providers} />
-        <Failure of={problem} />
+        <SignUpFailure of={problem} />
         <Field name="name" label={text.name} autocomplete="name" maxLength={100} required />
         <Field
           name="email"
           type="email"
           label={messages.login.email}
           autocomplete="username"
-          isWrong={problem?.code === "EMAIL_TAKEN"}
+          isWrong={problem?.code === "EMAIL_TAKEN" && !problem.unclaimed}
           required
         />
         <NewPassword label={messages.login.password} />
+        <AdvertisingConsent />
         <p class="soft">
           {text.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
           <a href="/privacy">{messages.legal.privacy}</a>

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
+import { advertisingTexts } from "../../messages/advertising";
 import { providerTexts } from "../../messages/providers";
 import { accountTexts } from "../../messages/account";
 import { orderTexts } from "../../messages/orders";
@@ -40,7 +41,10 @@ export const ResetPage = () => (
   </OneThing>
 );
 
-/** The invited member has to log in first. A login from a provider ends with the acceptance. */
+/**
+ * The invited member has to log in first. Accepting the invitation ends a login that was made
+ * through a provider.
+ */
 export function StaffInvitationPage() {
   const [hasEnded, setEnded] = useState(false);
   return (
@@ -75,6 +79,16 @@ export const ForgotPage = () => (
   </OneThing>
 );
 
+export const UnsubscribePage = () => (
+  <OneThing
+    {...advertisingTexts.unsubscribe}
+    next={{ href: "/", label: advertisingTexts.toShop }}
+    action={(token) =>
+      call("POST", `/api/advertising/unsubscribe?${new URLSearchParams({ token })}`)
+    }
+  />
+);
+
 type Props = {
   title: string;
   detail: string;
@@ -86,7 +100,7 @@ type Props = {
   children?: ComponentChildren;
 };
 
-function OneThing({ title, detail, button, done, next = LOGIN, action, children }: Props) {
+export function OneThing({ title, detail, button, done, next = LOGIN, action, children }: Props) {
   const [query] = useQuery();
   const { isBusy, problem, run } = useAction();
   const [isDone, setDone] = useState(false);

@@ -1,15 +1,18 @@
 import { messages } from "../../messages";
 import { accountTexts } from "../../messages/account";
 import type { Api, Wine } from "../../common/api";
-import { Label, titleOf } from "../../common/pictures";
+import { Label } from "../../common/pictures";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Failure } from "../../common/Failure";
 import { Unloaded } from "../Unloaded";
 import { useAction } from "../../common/useAction";
 import { AccountPage } from "./AccountPage";
+import { ReleaseReminders } from "./ReleaseReminders";
+import { titleOf } from "../../common/wineTexts";
+import { soldOutTexts } from "../../messages/shelf";
 
-/** The wines for which the customer gets restock notices. */
+/** The wines for which the customer gets restock notices, and the reminders of releases. */
 export function NoticesPage() {
   const notices = useLoaded<Api["SubscribedProduct"][]>("/api/restock-subscriptions");
   if (!notices.data) return <Unloaded loaded={notices} />;
@@ -21,6 +24,7 @@ export function NoticesPage() {
           <Row key={productId} id={productId} reload={notices.reload} />
         ))}
       </ul>
+      <ReleaseReminders />
     </AccountPage>
   );
 }
@@ -46,7 +50,7 @@ function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
       <span />
       <div class="row">
         <button class="button" type="button" aria-disabled={isBusy} onClick={end}>
-          {messages.soldOut.unsubscribe}
+          {soldOutTexts.unsubscribe}
         </button>
       </div>
     </li>

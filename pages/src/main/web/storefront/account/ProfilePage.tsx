@@ -1,3 +1,4 @@
+import { shop } from "../../common/shop";
 import { messages } from "../../messages";
 import { providerTexts } from "../../messages/providers";
 import { accountTexts } from "../../messages/account";
@@ -13,6 +14,7 @@ import { saveFile } from "../../common/saveFile";
 import { ResendLink } from "../../common/ResendLink";
 import { Unloaded } from "../Unloaded";
 import { AccountPage } from "./AccountPage";
+import { Advertising } from "./Advertising";
 import { CurrentPassword } from "./CurrentPassword";
 import { memberData } from "./memberData";
 import { NewPassword } from "./NewPassword";
@@ -98,6 +100,7 @@ export function ProfilePage() {
         ) : (
           <SetPassword title={messages.login.password} email={member.email} />
         )}
+        <Advertising of={member} reload={loaded.reload} />
         <ProviderLinks hasPassword={hasPassword} />
         {member.role && member.role !== "CUSTOMER" && <SecondFactor />}
         <Change
@@ -106,7 +109,7 @@ export function ProfilePage() {
           done={text.dataSaved}
           action={async () => {
             const data = JSON.stringify(await memberData(), undefined, 2);
-            saveFile("winemall.json", "application/json", data);
+            saveFile(`${shop.shopName}.json`, "application/json", data);
           }}
         >
           <p>{text.dataDetail}</p>
@@ -138,7 +141,7 @@ export function ProfilePage() {
   );
 }
 
-/** For a member who has signed up at a provider. */
+/** Offers to set a password to a member who signed up through a login provider. */
 const SetPassword = ({ title, email }: { title: string; email: string }) => (
   <Change
     title={title}
@@ -152,7 +155,7 @@ const SetPassword = ({ title, email }: { title: string; email: string }) => (
 
 const TO_COME: Order["status"][] = ["PREPARING", "READY", "SHIPPING"];
 
-/** Orders that the member has paid and does not have yet. */
+/** Lists the orders that the member has paid for but not yet received. */
 function StillToCome() {
   const { data } = useLoaded<PageOf<Order>>("/api/orders?size=100");
   const orders = data?.content.filter((it) => TO_COME.includes(it.status) && !it.refunded) ?? [];

@@ -11,6 +11,8 @@ import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
+import { AdvertisingConsent } from "./Advertising";
+import { SignUpFailure, signUpOrClaim } from "./ClaimPage";
 import { THEN } from "./Providers";
 
 type Login = Api["ProviderLogin"];
@@ -23,14 +25,14 @@ const Back = () => (
   </a>
 );
 
-/** Where a provider sends the browser back to. */
+/** The page to which a login provider sends the browser back. */
 export function ProviderPage({ provider }: { provider: string }) {
   const [query] = useQuery();
   const [{ code, state }] = useState(Object.fromEntries(query));
   const [login, setLogin] = useState<Login>();
   const { problem, run } = useAction();
   useEffect(() => {
-    // The code does not stay in the browser's history.
+    // The authorization code is removed from the browser's history.
     history.replaceState(null, "", location.pathname);
     if (!code || !state) return;
     void run(async () => {
@@ -52,16 +54,21 @@ export function ProviderPage({ provider }: { provider: string }) {
   );
 }
 
-/** The person gets a new account, or gives the password of the one that they have. */
+/**
+ * On the first login through a provider, the visitor creates an account or enters the password of
+ * an existing one.
+ */
 function FirstTime({ login }: { login: Login }) {
   const isKnown = login.outcome === "ADDRESS_KNOWN";
   const [isLinking, setLinking] = useState(isKnown);
   const { isBusy, problem, run } = useAction();
   const submit = (event: SubmitEvent) => {
-    const fields = fieldsOf(event);
+    const { advertising, ...fields } = fieldsOf(event);
+    const body = { ...fields, locale: language, advertising: !!advertising };
+    const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
       if (isLinking) await call("POST", "/api/session/link", { body: fields });
-      else await call("POST", "/api/session/sign-up", { body: { ...fields, locale: language } });
+      else await signUpOrClaim(fields["email"]!, signUp);
       await goOn();
     });
   };
@@ -71,7 +78,7 @@ function FirstTime({ login }: { login: Login }) {
       <form class="stack wide" onSubmit={submit}>
         <h1>{title}</h1>
         <p>{isLinking ? `${isKnown ? text.known : ""} ${text.link}` : text.join}</p>
-        <Failure of={problem} />
+        <SignUpFailure of={problem} />
         {!isLinking && (
           <Field
             name="name"
@@ -90,6 +97,7 @@ function FirstTime({ login }: { login: Login }) {
           defaultValue={login.email}
           required
         />
+        {!isLinking && <AdvertisingConsent />}
         {isLinking ? (
           <Field
             name="password"

@@ -14,7 +14,10 @@ type Provider = Api["LoginProvider"];
 
 const LINKS = "/api/users/me/providers";
 
-/** Where to go after the login. Not in sessionStorage: a provider's app may open another tab. */
+/**
+ * The storage key of the page to open after the login. It is not in sessionStorage, because a
+ * provider's app may return in another tab.
+ */
 export const THEN = "afterLogin";
 
 const SYMBOLS: Record<string, string> = {
@@ -26,7 +29,10 @@ Object.assign(messages.problems, text.problems);
 
 const nameOf = (provider: Provider) => (language === "ko" ? provider.nameKo : provider.name);
 
-/** Undefined while they are loading. Empty if that fails, so that passwords still work. */
+/**
+ * Returns the login providers, or undefined while they are loading. If loading fails, the list is
+ * empty, so that the password form still works.
+ */
 export function useProviders(): Provider[] | undefined {
   const { data, problem, isAway } = useLoaded<Provider[]>("/api/login-providers");
   return data ?? (problem || isAway ? [] : undefined);
@@ -67,7 +73,10 @@ export function ProviderButtons({ providers }: { providers: Provider[] }) {
   );
 }
 
-/** The providers with which the member logs in. Without a password, none can be given up. */
+/**
+ * Lists the login providers that are linked to the account. A member without a password cannot
+ * unlink any.
+ */
 export function ProviderLinks({ hasPassword }: { hasPassword: boolean }) {
   const { data: links = [], reload } = useLoaded<Api["ProviderLink"][]>(LINKS);
   const providers = useProviders();

@@ -16,6 +16,7 @@ export async function memberData() {
   }
   return {
     member: await load("/api/users/me"),
+    record: await load("/api/users/me/record"),
     logins: await load("/api/users/me/logins"),
     providers: await load("/api/users/me/providers"),
     orders,
@@ -28,6 +29,7 @@ export async function memberData() {
     ),
     allocations: await load("/api/allocations/me"),
     restockNotices: await load("/api/restock-subscriptions"),
+    releaseReminders: await load("/api/release-reminders"),
     emails: await all("/api/notifications/mine"),
   };
 }
@@ -51,7 +53,7 @@ async function all<T>(path: string): Promise<T[]> {
   return rows;
 }
 
-/** Undefined if there is none. */
+/** Loads a resource, and returns undefined if it does not exist. */
 const load = <T>(path: string): Promise<T | undefined> =>
   retryWhenLimited(() => get<T>(path)).catch((error: unknown) => {
     if (error instanceof Refused && error.problem.status === 404) return undefined;

@@ -4,7 +4,7 @@ import { releaseTexts } from "../../messages/releases";
 import type { Entry, OwnAllocation, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, money, time } from "../../common/format";
-import { Label, titleOf } from "../../common/pictures";
+import { Label } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { go } from "../../common/router";
 import { call } from "../../common/session";
@@ -12,15 +12,20 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Quantity } from "../Quantity";
 import { Wish } from "../release/Wish";
+import { titleOf } from "../../common/wineTexts";
 
 type Props = { allocation: OwnAllocation; reload: () => Promise<void> };
 
-/** The bottles that are the customer's: take all, some or none, and wish for more. */
+/**
+ * Shows a customer's share of an allocation. The customer can order all, some or none of it, and
+ * ask for more.
+ */
 export function AllocationCard({ allocation, reload }: Props) {
   const { eventId, name, productId, price, status, quantity, taken, wished, orders } = allocation;
   const { data: wine } = useLoaded<Wine>(`/api/products/${productId}`);
   const id = useId();
   const text = releaseTexts.allocation;
+  const pack = wine?.packSize;
   const isOpen = status === "OPEN";
   const canTake = isOpen && taken < quantity && orders.every(({ paid }) => paid);
 
@@ -29,28 +34,33 @@ export function AllocationCard({ allocation, reload }: Props) {
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div class="stack">
         <header>
-          <h2 id={id}>{headline(allocation)}</h2>
+          <h2 id={id}>{headline(allocation, pack)}</h2>
           <p>
             <a class="name" href={`/products/${productId}`}>
               {wine ? titleOf(wine) : name}
             </a>
-            <span class="soft"> · {text.price(money(price))}</span>
+            <span class="soft"> · {text.price(money(price), pack)}</span>
           </p>
         </header>
+        {isOpen && allocation.message && (
+          <p style={{ whiteSpace: "pre-line" }}>{allocation.message}</p>
+        )}
         {allocation.calledOff ? (
           <CalledOff words={allocation.calledOff} />
         ) : (
           orders.map((order) => (
             <p key={order.orderId}>
-              {text.order(order.quantity, order.paid)}{" "}
+              {text.order(order.quantity, order.paid, pack)}{" "}
               <a href={`/orders/${order.orderId}`}>
                 {order.paid ? messages.release.wish.order : text.pay}
               </a>
             </p>
           ))
         )}
-        {canTake && <Take key={quantity - taken} allocation={allocation} reload={reload} />}
-        {isOpen && <Wish event={eventId} detail={text.wishOrder} />}
+        {canTake && (
+          <Take pack={pack} key={quantity - taken} allocation={allocation} reload={reload} />
+        )}
+        {isOpen && <Wish event={eventId} detail={text.wishOrder(pack)} pack={pack} />}
         {status === "GRANTING" && wished > allocation.granted && <p>{text.wishPending}</p>}
       </div>
     </section>
@@ -66,16 +76,16 @@ const CalledOff = ({ words }: { words: string }) => (
   </>
 );
 
-function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation) {
+function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation, pack?: number) {
   const text = releaseTexts.allocation;
   const until = `${longDay(endsAt)}, ${time(endsAt)}`;
   if (calledOff) return text.calledOff;
   if (status !== "OPEN") return text.ended(until);
   if (quantity === 0) return text.canWish(until);
-  return taken < quantity ? text.yours(quantity - taken, until) : text.taken(taken);
+  return taken < quantity ? text.yours(quantity - taken, until, pack) : text.taken(taken, pack);
 }
 
-function Take({ allocation, reload }: Props) {
+function Take({ allocation, reload, pack }: Props & { pack: number | undefined }) {
   const { eventId, quantity, taken, price, declined } = allocation;
   const left = quantity - taken;
   const [wanted, setWanted] = useState(left);
@@ -106,7 +116,7 @@ function Take({ allocation, reload }: Props) {
         {left > 1 && (
           <Quantity
             id={id}
-            label={text.howMany}
+            label={text.howMany(pack)}
             value={wanted}
             available={left}
             onChange={(next) => setWanted(Math.min(next, left))}
@@ -118,7 +128,7 @@ function Take({ allocation, reload }: Props) {
           aria-disabled={isBusy}
           onClick={() => void run(take)}
         >
-          {text.take(wanted, money(wanted * price))}
+          {text.take(wanted, money(wanted * price), pack)}
         </button>
         {!declined && taken === 0 && (
           <button

@@ -5,7 +5,10 @@ import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";
 import { AllocationCard } from "./AllocationCard";
 
-/** All that the customer was offered. Mails lead here. */
+/**
+ * Lists all allocations that the customer was offered. The mails about allocations link to this
+ * page.
+ */
 export function AllocationsPage() {
   const loaded = useLoaded<OwnAllocation[]>("/api/allocations/me", () => 30_000);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
@@ -21,7 +24,10 @@ export function AllocationsPage() {
   );
 }
 
-/** For the first page: those about which the customer can still decide, or has to pay. */
+/**
+ * Shows, on the first page, the allocations on which the customer can still decide or for which a
+ * payment is due.
+ */
 export function OpenAllocations({ data = [], reload }: Loaded<OwnAllocation[]>) {
   return (
     <>

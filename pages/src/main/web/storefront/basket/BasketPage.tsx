@@ -3,12 +3,15 @@ import { orderTexts } from "../../messages/orders";
 import type { Wine } from "../../common/api";
 import { money } from "../../common/format";
 import { Page } from "../../common/Page";
-import { Label, titleOf } from "../../common/pictures";
+import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
+import { BuyerRights } from "../BuyerRights";
 import { Checkout } from "../Checkout";
 import { logInFirst } from "../../common/member";
 import { Quantity } from "../Quantity";
 import { basket, changeQuantity, emptyBasket, removeFromBasket, type BasketLine } from "./basket";
+import { CouponCode } from "./CouponCode";
+import { titleOf } from "../../common/wineTexts";
 
 /** The basket. It reserves no stock, so there is no countdown. */
 export function BasketPage() {
@@ -30,8 +33,14 @@ export function BasketPage() {
           </ul>
           <section class="stack" aria-label={text.order}>
             <p class="notice">{text.notReserved}</p>
-            <Checkout lines={lines} onOrdered={emptyBasket} onLogin={logInFirst} />
+            <Checkout
+              lines={lines}
+              couponCode={(choice) => <CouponCode {...choice} />}
+              onOrdered={emptyBasket}
+              onLogin={logInFirst}
+            />
             <p class="soft">{messages.checkout.promise}</p>
+            <BuyerRights isCheckout />
           </section>
         </>
       )}
@@ -49,7 +58,7 @@ function Line({ line: { wine, quantity } }: { line: BasketLine }) {
       <Label of={now} />
       <div class="stack">
         <a class="name" href={`/products/${wine.id}`}>
-          {titleOf(wine)}
+          {titleOf(now)}
         </a>
         <Quantity
           id={`quantity-${wine.id}`}

@@ -15,6 +15,7 @@ import type { OrderProps } from "./OrderProps";
 import { UnderWay } from "./UnderWay";
 import { bottlesOf } from "./facts";
 import { usePayment } from "./usePayment";
+import { addressSlot } from "../addressSlot";
 
 /** Seconds left at which screen readers announce the time. */
 const TOLD_AT = [300, 120, 60, 30];
@@ -33,7 +34,8 @@ export function AwaitingPayment({
   const seconds = useSecondsLeft(order.paymentDueAt);
   const [window] = useState(Math.max(USUAL_WINDOW, seconds));
   const payment = usePayment({ order, reload });
-  // Orders of releases and queues begin without a checkout.
+  // Orders from releases and queues had no checkout, so the customer chooses pick-up or delivery
+  // here.
   const form = useRef<HTMLFormElement>(null);
   const { deliveryCost, fields } = useFulfilmentChoice(form, order.subtotal, !order.fulfilment);
   const total = fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total;
@@ -74,8 +76,10 @@ export function AwaitingPayment({
       </p>
       {order.couponCode && order.discount === 0 && <p class="notice">{text.couponLost}</p>}
       {!isDeclined && <Failure of={payment.problem} />}
+      {!order.boxId && total > order.subtotal - order.discount && (
+        <addressSlot.AddToBox order={order} reload={reload} isFolded={title !== undefined} />
+      )}
       {fields}
-      {!order.termsVersion && <BuyerRights />}
       <div class="row">
         <PayButton order={order} total={total} form={form} />
         {seconds <= OFFERS_MORE_TIME && !order.eventId && (
@@ -83,6 +87,7 @@ export function AwaitingPayment({
         )}
         <CancelButton order={order} reload={reload} label={messages.status.cancel} large />
       </div>
+      <BuyerRights version={order.termsVersion} isCheckout />
     </StatusPanel>
   );
 }

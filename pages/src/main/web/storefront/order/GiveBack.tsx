@@ -1,14 +1,13 @@
-import { messages } from "../../messages";
 import { orderTexts } from "../../messages/orders";
 import type { Order, OrderLine, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
-import { ConfirmButton } from "../../common/ConfirmButton";
-import { Field } from "../../common/Field";
 import { longDay, money } from "../../common/format";
 import { call } from "../../common/session";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
+import { orderedTitleOf } from "../../common/wineTexts";
+import { GiveUpButton } from "./GiveUpButton";
 
-/** What the customer gives back; nothing before the wine has left the shop. */
+/** Loads the returns of an order. Nothing is loaded before the wine has left the shop. */
 export const useWithdrawals = ({ id, status }: Order) =>
   useLoaded<Withdrawals>(
     ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status)
@@ -18,7 +17,7 @@ export const useWithdrawals = ({ id, status }: Order) =>
 
 type Props = { order: Order; line: OrderLine; of: Loaded<Withdrawals> };
 
-/** Offers to give bottles of a line back, or tells how that goes on. */
+/** Offers to return bottles of a line, or shows the status of a return. */
 export function GiveBack({ order, line, of }: Props) {
   const text = orderTexts.withdrawal;
   const requested = of.data?.withdrawals.filter(
@@ -28,14 +27,14 @@ export function GiveBack({ order, line, of }: Props) {
 
   const path = "/api/withdrawals";
   const left = line.quantity - requested.reduce((sum, { quantity }) => sum + quantity, 0);
-  // There is no deadline before the receipt is recorded.
+  // There is no deadline until the delivery has been recorded.
   const until = of.data?.until;
   const isInTime = !until || now() < Date.parse(until);
   return (
     <>
       {requested.map(({ id, quantity }) => (
         <div class="notice stack" key={id}>
-          <p>{text.requested(quantity)}</p>
+          <p>{text.requested(quantity, line.packSize)}</p>
           <button
             class="link"
             type="button"
@@ -45,29 +44,28 @@ export function GiveBack({ order, line, of }: Props) {
           </button>
         </div>
       ))}
-      {isInTime && !order.refunded && left > 0 && (
-        <ConfirmButton
+
+      {isInTime && !order.refunded && !order.replaces && left > 0 && (
+        <GiveUpButton
+          order={order}
+          line={line}
+          max={left}
+          initial={left}
           label={text.button}
-          title={text.title(line.name ?? "")}
+          title={text.title(orderedTitleOf(line))}
           keep={text.keep}
-          action={async ({ quantity }) => {
-            const body = { productId: line.productId, quantity: Number(quantity) };
+          action={async (body) => {
             await call("POST", `/api/orders/${order.id}/withdrawals`, { body });
             await of.reload();
           }}
         >
-          <p>{text.detail(money(Math.floor((line.amount - line.discount) / line.quantity)))}</p>
-          {until && <p>{text.until(longDay(Date.parse(until) - 1))}</p>}
-          <Field
-            name="quantity"
-            label={messages.wine.quantity}
-            type="number"
-            min={1}
-            max={left}
-            defaultValue={String(left)}
-            required
-          />
-        </ConfirmButton>
+          {({ refund }) => (
+            <>
+              <p>{text.detail(money(refund))}</p>
+              {until && <p>{text.until(longDay(Date.parse(until) - 1))}</p>}
+            </>
+          )}
+        </GiveUpButton>
       )}
     </>
   );

@@ -6,7 +6,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { addressSlot } from "../addressSlot";
 import type { OrderProps } from "./OrderProps";
 
-/** Asks for the address of an order that had nothing to pay, if the shop can only send it. */
+/** Asks for the address of an order that needed no payment, if the shop offers only delivery. */
 export function MissingAddress({ order, reload }: OrderProps) {
   const offered = useLoaded<FulfilmentTypes>(order.fulfilment ? undefined : "/api/fulfilment").data;
   if (order.fulfilment || !offered || offered.pickup) return null;

@@ -2,11 +2,11 @@ import { useState } from "preact/hooks";
 import { delivery as text } from "../../messages/delivery";
 import type { Order, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
-import { titleOf } from "../../common/pictures";
 import { go } from "../../common/router";
 import { get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { addToBasket, basket } from "../basket/basket";
+import { titleOf } from "../../common/wineTexts";
 
 /** Puts the wines of an order into the basket, at today's prices, as far as they are in stock. */
 export function OrderAgain({ order }: { order: Order }) {
@@ -22,7 +22,7 @@ export function OrderAgain({ order }: { order: Order }) {
       }),
     );
     for (const { wine, inStock } of lines) {
-      // A second click adds nothing.
+      // What is already in the basket counts, so that a second click adds nothing.
       const there = basket.get().find((line) => line.wine.id === wine.id)?.quantity ?? 0;
       if (inStock > 0) addToBasket(wine, Math.max(0, inStock - there));
     }

@@ -1,11 +1,11 @@
 import { orderTexts } from "../../messages/orders";
-import type { Order } from "../../common/api";
 import { Page } from "../../common/Page";
 import { Unloaded } from "../Unloaded";
 import { OrderStatus } from "./OrderStatus";
 import { OrderSummary } from "./OrderSummary";
 import { Timeline } from "./Timeline";
 import { useOrder } from "./useOrder";
+import { numberOf } from "./facts";
 
 /** An order with its status, its lines and its timeline. */
 export function OrderPage({ id }: { id: string }) {
@@ -35,6 +35,3 @@ export function OrderPage({ id }: { id: string }) {
     </Page>
   );
 }
-
-/** The order's number for customers: the last eight characters of its id. */
-export const numberOf = ({ id }: Order) => `${id.slice(-8, -4)} ${id.slice(-4)}`.toUpperCase();

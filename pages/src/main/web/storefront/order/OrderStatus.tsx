@@ -103,7 +103,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title }: Pro
   }
 }
 
-/** An ended order: the reason, the refund, and how to buy the wine after all. */
+/** Shows why an order has ended, what happens to the money, and how to buy the wine after all. */
 function Ended({
   order,
   entries,
@@ -114,14 +114,14 @@ function Ended({
   refunds: Refund[];
 }) {
   const text = messages.status;
-  // There is none if all bottles were refunded before the order ended.
+  // The order has no lines if all its bottles were refunded before it ended.
   const line = order.lines[0];
   const { data: wine } = useLoaded<Wine>(line && `/api/products/${line.productId}`);
   const { title, detail } =
     order.pickup && order.reason === "OVERDUE"
       ? text.notCollected
       : text.ended[order.reason ?? "OPERATOR"];
-  // A refund that has not simply succeeded has a notice of its own.
+  // A refund in any state other than REFUNDED has a notice of its own.
   const isPlain = refunds.every(({ state }) => state === "REFUNDED");
   return (
     <StatusPanel title={title} settled>

@@ -5,22 +5,25 @@ import { orderTexts } from "../../messages/orders";
 import { placeIn } from "../../common/address";
 import type { Order, OrderLine, Store, Wine } from "../../common/api";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
-import { amount, longDay, money, number, settings, time } from "../../common/format";
+import { amount, longDay, money, settings, time } from "../../common/format";
 import { language } from "../../common/language";
-import { Label, titleOf } from "../../common/pictures";
+import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
-import { CancelButton } from "./CancelButton";
+import { CancelLineButton } from "./CancelLineButton";
+import { unitsOf } from "./facts";
 import { GiveBack, useWithdrawals } from "./GiveBack";
 import { OrderAgain } from "./OrderAgain";
 import type { OrderProps } from "./OrderProps";
+import { orderedTitleOf, titleOf } from "../../common/wineTexts";
+import { InBox } from "./Box";
 
 export function OrderSummary({ order, reload }: OrderProps) {
   const text = orderTexts.order;
   const withdrawals = useWithdrawals(order);
-  // Lines of a sale event cannot be cancelled separately.
+  const isReturnOwed = withdrawals.data?.withdrawals.some((it) => it.refundedInAdvance);
   const canCancelLines =
-    order.lines.length > 1 &&
-    !order.eventId &&
+    unitsOf(order) > 1 &&
+    !order.replaces &&
     !order.packedAt &&
     ["NOTPAYED", "PREPARING", "READY"].includes(order.status);
   return (
@@ -28,18 +31,18 @@ export function OrderSummary({ order, reload }: OrderProps) {
       <ul class="stack">
         {order.lines.map((line) => (
           <Line key={line.productId} line={line}>
-            {canCancelLines && (
-              <CancelButton
-                order={order}
-                reload={reload}
-                line={line}
-                label={messages.cancel.line}
-              />
-            )}
+            {canCancelLines && <CancelLineButton order={order} reload={reload} line={line} />}
             <GiveBack order={order} line={line} of={withdrawals} />
           </Line>
         ))}
       </ul>
+      {isReturnOwed && <p class="notice">{orderTexts.withdrawal.refundedInAdvance}</p>}
+      {order.replaces && (
+        <p class="notice">
+          {text.replacement} <a href={`/orders/${order.replaces}`}>{text.replaced}</a>
+        </p>
+      )}
+      {order.couponLapsed && <p class="notice">{text.couponLapsed}</p>}
       {order.total > 0 && (
         <dl class="sum">
           {order.discount > 0 && (
@@ -67,6 +70,7 @@ export function OrderSummary({ order, reload }: OrderProps) {
         </dl>
       )}
       <Destination order={order} />
+      {order.boxId && <InBox key={order.updatedAt} order={order} reload={reload} />}
       {order.fulfilment?.address && hasOpenAddress(order) && (
         <ChangeAddress order={order} reload={reload} />
       )}
@@ -89,24 +93,31 @@ export function OrderSummary({ order, reload }: OrderProps) {
   );
 }
 
-/** The status of an ended order with one wine has a link to that wine instead. */
+/**
+ * Whether "Order again" is offered. An ended order with one wine does not need it, because its
+ * status links to that wine.
+ */
 const canBeRepeated = ({ status, lines }: Order) =>
   ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status)
     ? lines.length > 1
     : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) && lines.length > 0;
 
-/** The tax that the total includes. Orders from before the present rate show none. */
-function vatIn({ total, placedAt }: Order): number {
-  const rate = Number(settings["vat"]);
+/** The tax that the total includes. An order without a rate of its own has that of the gateway's
+ * properties, if it was placed while that rate applied. */
+function vatIn({ total, placedAt, conditions }: Order): number {
   const applies = Date.parse(placedAt) >= Date.parse(settings["vatSince"] ?? "");
-  return applies ? Math.round((total * rate) / (100 + rate)) : 0;
+  const rate = conditions?.vatPercent ?? (applies ? Number(settings["vat"]) : 0);
+  return Math.round((total * rate) / (100 + rate));
 }
 
 /** The store or the address; nothing if the customer has not chosen. */
 function Destination({ order }: { order: Order }) {
   const storeId = order.pickup?.storeId ?? order.fulfilment?.storeId;
   const { data: stores } = useLoaded<Store[]>(storeId && "/api/stores");
-  const store = stores?.find(({ id }) => id === storeId);
+  const listed = stores?.find(({ id }) => id === storeId);
+  // A store that takes no new orders is only in the full list.
+  const all = useLoaded<Store[]>(stores && !listed ? "/api/stores?all=true" : undefined).data;
+  const store = listed ?? all?.find(({ id }) => id === storeId);
   const address = order.fulfilment?.address;
   if (store)
     return (
@@ -134,19 +145,18 @@ function Destination({ order }: { order: Order }) {
 
 function Line({ line, children }: { line: OrderLine; children: ComponentChildren }) {
   const { data: wine } = useLoaded<Wine>(`/api/products/${line.productId}`);
+  const pack = line.packSize ?? wine?.packSize;
   return (
     <li class="line">
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
         <a class="name" href={`/products/${line.productId}`}>
-          {wine ? titleOf(wine) : line.name}
+          {wine ? titleOf(wine) : orderedTitleOf(line)}
         </a>
         <p class="soft">
           {line.unitPrice === 0
-            ? messages.bottles(line.quantity)
-            : wine && (wine.packSize ?? 1) > 1
-              ? `${number(line.quantity)} × ${money(line.unitPrice)}`
-              : orderTexts.order.bottlesAt(line.quantity, money(line.unitPrice))}
+            ? messages.units(line.quantity, pack)
+            : orderTexts.order.unitsAt(line.quantity, money(line.unitPrice), pack)}{" "}
         </p>
         {line.shownPrice !== undefined && (
           <p class="notice warning">{orderTexts.order.priceRose(money(line.shownPrice))}</p>

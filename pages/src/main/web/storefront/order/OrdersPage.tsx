@@ -4,12 +4,13 @@ import type { Order, PageOf, Wine } from "../../common/api";
 import { useSecondsLeft } from "../../common/Countdown";
 import { day, money } from "../../common/format";
 import { useChanges } from "../../common/live";
-import { Label, titleOf } from "../../common/pictures";
+import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { AccountPage } from "../account/AccountPage";
 import { Unloaded } from "../Unloaded";
 import { OrderAgain } from "./OrderAgain";
 import { bottlesOf } from "./facts";
+import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
 /** The customer's orders. Those that have to be paid come first. */
 export function OrdersPage() {
@@ -40,7 +41,7 @@ export function OrdersPage() {
 }
 
 function Row({ order }: { order: Order }) {
-  // None is left if all were given back.
+  // The order has no lines if all its bottles were returned.
   const first = order.lines[0];
   const { data: wine } = useLoaded<Wine>(first && `/api/products/${first.productId}`);
   const more = order.lines.length - 1;
@@ -49,7 +50,7 @@ function Row({ order }: { order: Order }) {
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
         <a class="name" href={`/orders/${order.id}`}>
-          {wine ? titleOf(wine) : (first?.name ?? orderTexts.withdrawal.allBack)}{" "}
+          {wine ? titleOf(wine) : first ? orderedTitleOf(first) : orderTexts.withdrawal.allBack}{" "}
           {more > 0 && orderTexts.orders.andMore(more)}
         </a>
         <p class="soft">

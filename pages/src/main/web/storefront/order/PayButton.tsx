@@ -10,13 +10,16 @@ import { repeatWhileAway } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { fulfilmentIn } from "../useFulfilmentChoice";
 
-/** All winners of a release press this button within seconds. */
+/**
+ * The request is retried this often, because all winners of a release press the button within
+ * seconds.
+ */
 const ATTEMPTS = 6;
 
 type Props = {
   order: Order;
   total: number;
-  /** Has the choice of pick-up or delivery, if it is still open. */
+  /** The form with the choice of pick-up or delivery, if the customer has not chosen yet. */
   form: RefObject<HTMLFormElement>;
 };
 

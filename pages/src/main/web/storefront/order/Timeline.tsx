@@ -38,7 +38,8 @@ export function Timeline({ order, entries }: { order: Order; entries: TimelineEn
 function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string | undefined {
   const text = orderTexts.timeline;
   const { step, outcome, reason } = entry;
-  // The order has today's numbers, an entry those of its time. The version before sends none.
+  // The order has the current numbers, while an entry has those of its own time. The previous
+  // version of the orchestrator sends entries without numbers.
   const { amount, bottles } = entry;
   const withAmount = (words: (amount: number) => string) =>
     amount === undefined ? entry.detail : words(amount);
@@ -60,7 +61,7 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
     case "APPLY_COUPON ENDED":
       return text.couponBack;
     case "PAYMENT WAITING": {
-      // One entry for each new deadline; only the last one is shown.
+      // Each extension of the deadline adds an entry. Only the last one is shown.
       if (entry !== alike.at(-1)) return undefined;
       const due = amountDue(entry, all, order);
       return due === undefined ? entry.detail : text.toPay(due, order.paymentDueAt);
@@ -87,13 +88,14 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
     case "SHIPMENT ENDED":
       return text.notShipped;
     case "PICKUP WAITING":
-      return text.ready;
+      return isExtension(entry, all) ? text.moreTimeToCollect : text.ready;
     case "PICKUP DONE":
       return text.collected;
     case "ORDER ENDED":
       return moneyOf(all) === "none" ? text.endedFree : text.ended;
   }
-  // The API's text names the wine or coupon, but is in the member's own language only.
+  // The API's text is preferred because it names the wine or coupon. It comes in the account's
+  // language, so it is used only if the page has that language too.
   const isReadable = member.get()?.locale === language;
   if (outcome !== "REFUSED" || !reason || isReadable) return entry.detail;
   return order.pickup && reason === "OVERDUE"
@@ -101,7 +103,14 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
     : text.refused[reason];
 }
 
-/** With a delivery that was chosen later, and with lines that were cancelled later. */
+/** Whether the order was already waiting in the shop, so that this entry moves its deadline. */
+const isExtension = (entry: TimelineEntry, all: TimelineEntry[]) =>
+  all.slice(0, all.indexOf(entry)).findLast(({ step }) => step === "PICKUP")?.outcome === "WAITING";
+
+/**
+ * Returns the amount that was due at an entry. It includes a delivery that was chosen later, and
+ * lines that were cancelled later.
+ */
 function amountDue(entry: TimelineEntry, all: TimelineEntry[], order: Order) {
   const next = all
     .slice(all.indexOf(entry))

@@ -10,10 +10,12 @@ const ENDED: OrderStatus[] = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
 const NEVER_PAID: OrderStatus[] = ["PENDING", "RESERVED", "NOTPAYED", "PAYING", "STOCK_OUT"];
 
 /**
- * An order, its timeline and its refunds. A connected page has each change of the order pushed.
+ * Loads an order with its timeline and its refunds. While the page is connected, each change of the
+ * order is pushed.
  *
- * @param isOfRelease on the page of a release, which shows no timeline before the order has ended.
- *   A thousand winners do not ask for their orders at once, but wait until they are pushed.
+ * @param isOfRelease true on the page of a release, which shows no timeline until the order has
+ * ended. That page waits for the order to be pushed, so that a thousand winners do not request
+ * their orders at the same moment.
  */
 export function useOrder(id: string, isOfRelease = false) {
   const [waitsForPush, setWaitsForPush] = useState(isOfRelease && pushedOrders.has(id));
@@ -21,7 +23,8 @@ export function useOrder(id: string, isOfRelease = false) {
   const asked = useLoaded<Order>(waitsForPush ? undefined : `/api/orders/${id}`);
   const order = newer(asked.data, pushed);
   const status = order?.status;
-  // While a payment is sent, the timeline is about to change, and the shop may be very busy.
+  // The timeline is not loaded while a payment is being sent, because it is about to change and the
+  // shop may be very busy.
   const [query] = useQuery();
   const hasTimeline = isOfRelease ? ENDED.includes(status!) : !query.get("paymentKey");
   const timeline = useLoaded<TimelineEntry[]>(
@@ -46,7 +49,8 @@ export function useOrder(id: string, isOfRelease = false) {
     else if (!isKnown) void reload();
   });
 
-  // The saga usually decides within a moment. A connection may be dead without the browser knowing.
+  // An order in these states is also polled, because the saga usually decides within a moment and
+  // the connection may be dead without the browser knowing.
   const isUnderWay = status === "PENDING" || status === "PAYING" || (waitsForPush && !status);
   const pace = isConnected() || isOfRelease ? SLOW_PACE : SOON;
   useEffect(() => {
@@ -55,7 +59,7 @@ export function useOrder(id: string, isOfRelease = false) {
     return () => clearInterval(timer);
   }, [isUnderWay, pace, asked.reload]);
 
-  // Another service has the timeline, and may get a change a moment later.
+  // The timeline comes from another service, which may learn of a change a moment later.
   useEffect(() => {
     const timer = setTimeout(() => void Promise.all([timeline.reload(), refunds.reload()]), SOON);
     return () => clearTimeout(timer);

@@ -20,7 +20,8 @@ export function usePayment({ order, reload }: OrderProps) {
       if (refused?.url) return go(refused.url);
       await reload();
       change({ paymentKey: "", amount: "" });
-      // Another tab or the provider itself was faster: the order shows what has come of it.
+      // NOT_PAYABLE means that another tab or the provider itself completed the payment first. The
+      // order then shows the result.
       if (refused && refused.code !== "NOT_PAYABLE") throw new Refused(refused);
     });
   }, [token]);
@@ -28,7 +29,11 @@ export function usePayment({ order, reload }: OrderProps) {
   return payment;
 }
 
-/** @returns why not, if the shop says so */
+/**
+ * Sends the payment.
+ *
+ * @returns the problem, if the shop refuses it
+ */
 async function pay(id: string, token: string) {
   try {
     await payOnce(`/api/orders/${id}/payment`, { method: "CARD", token });

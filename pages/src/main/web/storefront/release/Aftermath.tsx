@@ -1,18 +1,21 @@
 import { messages } from "../../messages";
+import { aftermathTexts } from "../../messages/aftermath";
 import type { SaleEvent, Statistics } from "../../common/api";
 import { ReceiptCheck } from "./ReceiptCheck";
 import { RushChart } from "./RushChart";
 
+type Props = { event: SaleEvent; data: Statistics; pack: number | undefined };
+
 /** The results of an ended sale event, with the check of its admission log. */
-export function Aftermath({ event, data }: { event: SaleEvent; data: Statistics }) {
-  const text = messages.aftermath;
+export function Aftermath({ event, data, pack }: Props) {
+  const text = aftermathTexts;
   if (data.requests === 0) return null;
   const start = Date.parse(event.startsAt);
   const soldOutAt = data.series.find(({ soldOut = 0 }) => soldOut > 0)?.at;
   return (
     <>
       <section class="stack" aria-labelledby="rush">
-        <h2 id="rush">{text.title(data.requests, event.quantity)}</h2>
+        <h2 id="rush">{text.title(data.requests, event.quantity, pack)}</h2>
         <RushChart series={data.series} />
         <dl class="stats">
           {soldOutAt && (
@@ -25,7 +28,7 @@ export function Aftermath({ event, data }: { event: SaleEvent; data: Statistics 
           )}
           <div>
             <dt>{text.paid}</dt>
-            <dd>{messages.bottles(data.paid)}</dd>
+            <dd>{messages.units(data.paid, pack)}</dd>
           </div>
         </dl>
       </section>

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { messages } from "../../messages";
+import { releaseTexts } from "../../messages/releases";
 import type { Entry, SaleEvent } from "../../common/api";
 import { milliseconds } from "../../common/format";
 import { get, getText, isLoggedIn } from "../../common/session";
@@ -18,7 +18,7 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
   ).data;
   const [verdict, setVerdict] = useState<Verdict>();
   const { isBusy, problem, run } = useAction();
-  const text = messages.receipt;
+  const text = releaseTexts.receipt;
 
   const check = (submit: SubmitEvent) => {
     submit.preventDefault();
@@ -65,7 +65,7 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
 }
 
 function Result({ of: verdict }: { of: Verdict }) {
-  const text = messages.receipt;
+  const text = releaseTexts.receipt;
   if (!verdict.isRight) return <p class="notice danger">{text.wrong[verdict.because]}</p>;
   return (
     <div class="notice success stack">

@@ -4,16 +4,18 @@ import type { SaleEvent, Statistics, Wine } from "../../common/api";
 import { now } from "../../common/clock";
 import { day, number, time, money } from "../../common/format";
 import { Page } from "../../common/Page";
-import { Bottle, titleOf } from "../../common/pictures";
+import { Bottle } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
-import { descriptionOf } from "../../common/wineTexts";
+import { descriptionOf, titleOf } from "../../common/wineTexts";
 import { Unloaded } from "../Unloaded";
 import { Facts } from "../wine/Facts";
 import { useLaterPages } from "../useLaterPages";
 import { openingOf } from "./openingOf";
 import { ReleaseStatus } from "./ReleaseStatus";
 
-/** A connected page has the event pushed. This is how often the others ask for it. */
+/**
+ * Returns how often the release is polled, in milliseconds. A connected page has it pushed instead.
+ */
 function pace(event: SaleEvent) {
   if (event.status === "CLOSED") return undefined;
   return Date.parse(openingOf(event)) - now() > 60_000 ? 30_000 : 5_000;
@@ -28,11 +30,13 @@ export function ReleasePage({ id }: { id: string }) {
   const results = useLoaded<Statistics>(
     event?.status === "CLOSED" ? `/api/events/${id}/statistics` : undefined,
   );
-  const later = useLaterPages(event?.status === "CLOSED");
+  const hasGroup = !!event?.tiers?.some((tier) => tier.groupId);
+  const later = useLaterPages(hasGroup || event?.status === "CLOSED");
   const wasShown = useRef(false);
   if (!event) return <Unloaded loaded={loaded} />;
   if (!wine) return <Unloaded loaded={product} />;
-  // Results that came later would push the rest of the page down.
+  // The page waits for the results of a closed release, because showing them later would push the
+  // rest of the page down.
   if (
     event.status === "CLOSED" &&
     !wasShown.current &&
@@ -51,15 +55,22 @@ export function ReleasePage({ id }: { id: string }) {
           <Bottle of={wine} />
           <p class="stock">
             <b>{number(isUpcoming ? event.quantity : event.remaining)}</b>{" "}
-            {isUpcoming ? text.bottles : messages.left}
+            {isUpcoming ? text.units(wine.packSize) : messages.left(wine.packSize)}
           </p>
         </div>
         <header>
           <h1 class="name">{titleOf(wine)}</h1>
-          <p class="soft">{text.terms(money(event.price ?? wine.price), event.perCustomer)}</p>
-          {event.tiers?.map(({ grade, opensAt, quantity }) => (
+          <p class="soft">
+            {text.terms(money(event.price ?? wine.price), event.perCustomer, wine.packSize)}
+          </p>
+          {event.tiers?.map(({ grade, groupId, opensAt, quantity }) => (
             <p class="soft">
-              {text.tier(grade === "VIP", `${day(opensAt)} ${time(opensAt)}`, quantity)}
+              {text.tier(
+                groupId ? "group" : grade === "VIP" ? "vip" : "all",
+                `${day(opensAt)} ${time(opensAt)}`,
+                quantity,
+                wine.packSize,
+              )}
             </p>
           ))}
         </header>
@@ -72,14 +83,15 @@ export function ReleasePage({ id }: { id: string }) {
               )}
             </p>
           )}
+          {hasGroup && typeof later === "object" && <later.Invitation to={event} />}
           <ReleaseStatus event={event} wine={wine} reload={loaded.reload} />
           {results.data && later && later !== "failed" && (
-            <later.Aftermath event={event} data={results.data} />
+            <later.Aftermath pack={wine.packSize} event={event} data={results.data} />
           )}
           <section class="stack" aria-labelledby="about">
             <h2 id="about">{messages.wine.about}</h2>
             {descriptionOf(wine) && <p>{descriptionOf(wine)}</p>}
-            <Facts of={wine} withProducer />
+            <Facts of={wine} />
           </section>
         </div>
       </div>

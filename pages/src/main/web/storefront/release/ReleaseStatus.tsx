@@ -1,4 +1,5 @@
 import { useMemo } from "preact/hooks";
+import { shop } from "../../common/shop";
 import { messages } from "../../messages";
 import type { Entry, SaleEvent, Wine } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
@@ -13,11 +14,14 @@ import { UnderWay } from "../order/UnderWay";
 import { useOrder } from "../order/useOrder";
 import { StatusPanel } from "../StatusPanel";
 import { useDeliveryCost } from "../useFulfilmentChoice";
-import { calendarEntry } from "./calendarEntry";
+import { RemindMe } from "./RemindMe";
 import { openingOf } from "./openingOf";
 import { useEntry } from "./useEntry";
-import { Wish } from "./Wish";
+import { laterPart } from "../laterPart";
 import { announcedHash, lotterySeconds } from "./lottery";
+
+/** Only members see it, and they have the later code already. */
+const Wish = laterPart((later) => later.Wish);
 
 type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
 
@@ -29,7 +33,8 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   const price = event.price ?? wine.price;
   const total = price + useDeliveryCost(price);
   const text = messages.release;
-  // The answer to an entry is often ahead of the event's state, until the next one arrives.
+  // The refusal of an entry often arrives before the release's new status. It counts until the next
+  // status arrives.
   const refusedAt = useMemo(() => event, [problem]);
   const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
   if (event.calledOff) {
@@ -45,21 +50,22 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   if (entry?.outcome === "ADMITTED") {
     return (
       <>
-        <Admitted entry={entry} />
-        <Wish event={event.id} isNew={isNew} />
+        <Admitted entry={entry} pack={wine.packSize} />
+        <Wish pack={wine.packSize} event={event.id} isNew={isNew} />
       </>
     );
   }
   if (event.status === "CLOSED") {
     return <StatusPanel title={text.closed} settled />;
   }
-  if (entry?.outcome === "QUEUED") return <WaitingRoom event={event} entry={entry} />;
+  if (entry?.outcome === "QUEUED")
+    return <WaitingRoom pack={wine.packSize} event={event} entry={entry} />;
   if (entry?.outcome === "WAITING") {
-    return <InQueue event={event} position={entry.position} reload={reload} />;
+    return <InQueue pack={wine.packSize} event={event} position={entry.position} reload={reload} />;
   }
   const isEarly = (event.status === "SCHEDULED" || opensAt !== event.startsAt) && secondsLeft > 0;
   if (isEarly && secondsLeft > lotterySeconds(event) && entry?.outcome !== "IN_LOTTERY") {
-    return <Before event={{ ...event, startsAt: opensAt }} seconds={secondsLeft} />;
+    return <Before wine={wine} event={{ ...event, startsAt: opensAt }} seconds={secondsLeft} />;
   }
   if (event.status === "PAUSED") return <UnderWay {...text.paused} />;
 
@@ -79,7 +85,7 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   }
   if (!isEarly && (event.status === "SOLD_OUT" || isJustSoldOut)) {
     return (
-      <StatusPanel title={text.soldOut(event.quantity)} settled>
+      <StatusPanel title={text.soldOut(event.quantity, wine.packSize)} settled>
         {!isJustSoldOut && <Unpaid event={event} />}
         <Failure of={problem} />
         <div class="row">
@@ -99,7 +105,7 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
     <StatusPanel title={text.isOpen}>
       <Failure of={problem} />
       <button class="button primary huge" type="button" aria-disabled={isBusy} onClick={take}>
-        {isLoggedIn() ? text.take : messages.login.title}
+        {isLoggedIn() ? text.take(wine.packSize) : messages.login.title}
       </button>
       <Tally count={event.remaining} of={event.quantity} />
       <p class="soft">{text.oneClick(money(total))}</p>
@@ -107,7 +113,7 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   );
 }
 
-function Before({ event, seconds }: { event: SaleEvent; seconds: number }) {
+function Before({ event, wine, seconds }: { event: SaleEvent; wine: Wine; seconds: number }) {
   const text = messages.release;
   const start = time(event.startsAt);
   const lottery = lotterySeconds(event);
@@ -133,10 +139,10 @@ function Before({ event, seconds }: { event: SaleEvent; seconds: number }) {
             <a href="/account">{text.confirmNow}</a>
           </li>
         )}
-        <li>
-          <a {...calendarEntry(event)}>{text.addToCalendar}</a>
-        </li>
       </ul>
+      <div class="row">
+        <RemindMe event={event} wine={wine} />
+      </div>
       <p class="soft">
         {lottery > 1 ? text.lottery.before(duration(lottery)) : text.leaveOpen(start)}
       </p>
@@ -163,7 +169,11 @@ function InLottery({ drawAt }: { drawAt: string }) {
   );
 }
 
-function WaitingRoom(props: { event: SaleEvent; entry: Extract<Entry, { outcome: "QUEUED" }> }) {
+function WaitingRoom(props: {
+  pack: number | undefined;
+  event: SaleEvent;
+  entry: Extract<Entry, { outcome: "QUEUED" }>;
+}) {
   const { event, entry } = props;
   const text = messages.release.waitingRoom;
   return (
@@ -176,18 +186,23 @@ function WaitingRoom(props: { event: SaleEvent; entry: Extract<Entry, { outcome:
       <p>
         <strong>{text.turn(entry.retryAfter)}</strong>
       </p>
-      <p>{text.left(event.remaining, entry.position - 1)}</p>
+      <p>{text.left(event.remaining, entry.position - 1, props.pack)}</p>
       <p class="soft">{text.placeIsKept}</p>
     </StatusPanel>
   );
 }
 
-type InQueueProps = { event: SaleEvent; position: number; reload: () => Promise<unknown> };
+type InQueueProps = {
+  pack: number | undefined;
+  event: SaleEvent;
+  position: number;
+  reload: () => Promise<unknown>;
+};
 
-function InQueue({ event, position, reload }: InQueueProps) {
+function InQueue({ event, position, reload, pack }: InQueueProps) {
   const text = messages.release;
   return (
-    <StatusPanel title={text.inLine(event.quantity)}>
+    <StatusPanel title={text.inLine(event.quantity, pack)}>
       <p class="number">
         {position}
         <small>{ordinalEnding(position)}</small>
@@ -208,7 +223,13 @@ function InQueue({ event, position, reload }: InQueueProps) {
 const Unpaid = ({ event: { unpaid } }: { event: SaleEvent }) =>
   unpaid === undefined ? null : <p>{messages.release.unpaid(unpaid)}</p>;
 
-function Admitted({ entry }: { entry: Extract<Entry, { outcome: "ADMITTED" }> }) {
+function Admitted({
+  entry,
+  pack,
+}: {
+  pack: number | undefined;
+  entry: Extract<Entry, { outcome: "ADMITTED" }>;
+}) {
   const { loaded, entries, reload } = useOrder(entry.orderId, true);
   const order = loaded.data;
   const text = messages.release;
@@ -219,12 +240,12 @@ function Admitted({ entry }: { entry: Extract<Entry, { outcome: "ADMITTED" }> })
         order={order}
         entries={entries}
         reload={reload}
-        title={text.admitted(entry.number)}
+        title={text.admitted(entry.number, pack)}
       />
       <p class="soft">
         <a
           href={`data:application/jose,${encodeURIComponent(entry.receipt)}`}
-          download="winemall-receipt.txt"
+          download={`${shop.shopName}-receipt.txt`}
         >
           {text.saveReceipt}
         </a>{" "}

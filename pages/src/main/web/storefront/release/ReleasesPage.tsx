@@ -3,9 +3,10 @@ import { releaseTexts } from "../../messages/releases";
 import type { PageOf, SaleEvent, Wine } from "../../common/api";
 import { longDay, time, money } from "../../common/format";
 import { Page } from "../../common/Page";
-import { Label, titleOf } from "../../common/pictures";
+import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";
+import { titleOf } from "../../common/wineTexts";
 
 /** All sale events, the next one first. */
 export function ReleasesPage() {
@@ -54,7 +55,8 @@ function Row({ event }: { event: SaleEvent }) {
           {wine ? titleOf(wine) : event.name}
         </a>
         <p class="soft">
-          {longDay(event.startsAt)} {time(event.startsAt)}, {messages.bottles(event.quantity)}
+          {longDay(event.startsAt)} {time(event.startsAt)},{" "}
+          {messages.units(event.quantity, wine?.packSize)}
         </p>
       </div>
       <span>{price && money(price)}</span>

@@ -1,4 +1,4 @@
-import { messages } from "../../messages";
+import { aftermathTexts } from "../../messages/aftermath";
 import type { Statistics } from "../../common/api";
 import { number } from "../../common/format";
 
@@ -9,7 +9,7 @@ const GAP = 8;
 
 /** Arrivals and admissions in each second. */
 export function RushChart({ series }: { series: Statistics["series"] }) {
-  const text = messages.aftermath;
+  const text = aftermathTexts;
   const first = Date.parse(series[0]!.at);
   const seconds = series.filter(({ at }) => Date.parse(at) - first < BARS_MAX * 1000);
   const count = (Date.parse(seconds.at(-1)!.at) - first) / 1000 + 1;
@@ -66,7 +66,10 @@ export function RushChart({ series }: { series: Statistics["series"] }) {
   );
 }
 
-/** The next of 2, 4, 10, 20, 40, 100 …, whose half is a round number, too. */
+/**
+ * Rounds up to the next of 2, 4, 10, 20, 40, 100 and so on, so that half the axis is a round number
+ * too.
+ */
 function niceMax(value: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, value)));
   return [2, 4, 10].map((factor) => factor * power).find((nice) => nice >= value)!;

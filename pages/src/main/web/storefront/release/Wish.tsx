@@ -9,6 +9,9 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 
 type Props = {
+  /** The bottles in one unit of the wine. */
+  pack: number | undefined;
+
   event: string;
   detail?: string;
   /** Whether the customer has just entered for the first time, and so cannot have a wish yet. */
@@ -16,7 +19,7 @@ type Props = {
 };
 
 /** How many more bottles the customer would like. Staff grant them after the release. */
-export function Wish({ event, detail, isNew }: Props) {
+export function Wish({ event, detail, isNew, pack }: Props) {
   const path = `/api/events/${event}/wishes/me`;
   const [mayExist, setMayExist] = useState(!isNew);
   const loaded = useLoaded<OwnWish>(mayExist ? path : undefined);
@@ -28,7 +31,7 @@ export function Wish({ event, detail, isNew }: Props) {
   if (wish.orderId) {
     return (
       <p>
-        {text.granted(wish.granted!)} <a href={`/orders/${wish.orderId}`}>{text.order}</a>
+        {text.granted(wish.granted!, pack)} <a href={`/orders/${wish.orderId}`}>{text.order}</a>
       </p>
     );
   }
@@ -39,7 +42,7 @@ export function Wish({ event, detail, isNew }: Props) {
   if (wish.quantity > 0) {
     return (
       <div class="stack">
-        <p>{text.noted(wish.quantity)}</p>
+        <p>{text.noted(wish.quantity, pack)}</p>
         <Failure of={problem} />
         <div class="row">
           <button
@@ -63,9 +66,9 @@ export function Wish({ event, detail, isNew }: Props) {
         await reload();
       }}
     >
-      <p class="soft">{detail ?? text.detail}</p>
+      <p class="soft">{detail ?? text.detail(pack)}</p>
       <Field
-        label={text.more}
+        label={text.more(pack)}
         name="quantity"
         type="number"
         min={1}

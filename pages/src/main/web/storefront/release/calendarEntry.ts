@@ -1,19 +1,25 @@
-import type { SaleEvent } from "../../common/api";
+import type { SaleEvent, Wine } from "../../common/api";
+import { now } from "../../common/clock";
+import { shop } from "../../common/shop";
+import { titleOf } from "../../common/wineTexts";
 
 /** A link to a calendar entry for the start of a sale event (RFC 5545). */
-export function calendarEntry({ id, name, startsAt, endsAt }: SaleEvent) {
-  const utc = (at: string) => new Date(at).toISOString().replace(/[-:]|\.\d+/g, "");
-  const escaped = name.replace(/[\\;,]/g, "\\$&").replace(/\s+/g, " ");
+export function calendarEntry({ id, name, startsAt, endsAt }: SaleEvent, wine: Wine | undefined) {
+  const utc = (at: string | number) => new Date(at).toISOString().replace(/[-:]|\.\d+/g, "");
+  const title = `${shop.shopName}: ${wine ? titleOf(wine) : name}`;
+  const escaped = title.replace(/[\\;,]/g, "\\$&").replace(/\s+/g, " ");
   const lines = [
     "BEGIN:VCALENDAR",
     "VERSION:2.0",
-    "PRODID:-//WineMall//Releases//EN",
+    `PRODID:-//${location.hostname}//Releases//EN`,
     "BEGIN:VEVENT",
-    `UID:${id}@winemall`,
-    `DTSTAMP:${utc(startsAt)}`,
+    `UID:${id}@${location.hostname}`,
+    `DTSTAMP:${utc(now())}`,
+    // If the release is moved, the higher number lets a new download replace the old entry.
+    `SEQUENCE:${Math.floor(now() / 60_000)}`,
     `DTSTART:${utc(startsAt)}`,
     `DTEND:${utc(endsAt)}`,
-    `SUMMARY:WineMall: ${escaped}`,
+    `SUMMARY:${escaped}`,
     `URL:${location.origin}/events/${id}`,
     "BEGIN:VALARM",
     "ACTION:DISPLAY",
@@ -26,6 +32,6 @@ export function calendarEntry({ id, name, startsAt, endsAt }: SaleEvent) {
   ];
   return {
     href: `data:text/calendar;charset=utf-8,${encodeURIComponent(lines.join("\r\n"))}`,
-    download: "winemall.ics",
+    download: `${shop.shopName}.ics`,
   };
 }

@@ -1,11 +1,17 @@
 import type { SaleEvent } from "../../common/api";
 import { secondsOf } from "../../common/format";
 
-/** For so many seconds before an opening, entries are taken and ordered by lot. */
+/**
+ * The number of seconds before an opening during which entries are accepted and put in random
+ * order.
+ */
 export const lotterySeconds = ({ safeguards }: SaleEvent) =>
   secondsOf(safeguards?.lotteryWindow ?? "PT1S");
 
-/** The hash of the lottery's secret as this browser first saw it, so that a later change would show. */
+/**
+ * Returns the hash of the lottery's secret as this browser first saw it, so that a later change
+ * would be noticed.
+ */
 export function announcedHash({ id, lotteryHash }: SaleEvent) {
   const key = `lottery:${id}`;
   if (lotteryHash && !localStorage.getItem(key)) localStorage.setItem(key, lotteryHash);

@@ -67,13 +67,18 @@ async function isWhole(lines: string[], event: string) {
   return (JSON.parse(lines.at(-1)!) as End).admitted === lines.length - 1;
 }
 
-/** Text that sorts like the time. A `Date` would lose the microseconds. */
+/**
+ * Converts an instant to a string that sorts chronologically. A `Date` would lose the microseconds.
+ */
 function sortable(instant: string) {
   const [seconds, fraction = ""] = instant.replace("Z", "").split(".");
   return `${seconds}.${fraction.padEnd(9, "0")}`;
 }
 
-/** Whether the admissions are in the order of arrival, and those of one moment in that of their lots. */
+/**
+ * Whether the admissions are in the order of arrival, and those with the same time in the order
+ * that the lottery gave them.
+ */
 async function isInOrder(admissions: Admission[], secret: string | undefined) {
   let last = { number: 0, rank: "" };
   for (const { number, arrivedAt, person } of admissions) {

@@ -1,19 +1,22 @@
 import type { ComponentChildren } from "preact";
 import { messages } from "../../messages";
-import type { Term, WineType } from "../../common/api";
+import type { WineType } from "../../common/api";
 import { isInWon } from "../../common/format";
 import { language } from "../../common/language";
 import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
-import { useLoaded } from "../../common/useLoaded";
 import { Glass } from "../Glass";
 import { SuggestingField } from "./SuggestingField";
+import { FacetFilters, FACETS } from "../../common/FacetFilters";
+import { laterPart } from "../laterPart";
 
-const NAMES = ["q", "type", "available", "country", "maxPrice", "sort", "page"];
+const NAMES = ["q", "type", "available", "maxPrice", "sort", "page", ...Object.keys(FACETS)];
 const PRICES = isInWon ? [50_000, 100_000, 300_000] : [2_000, 5_000, 20_000];
 const WINES_PER_PAGE = 24;
 
 const text = messages.shelf;
+
+const Choices = laterPart((later) => later.FacetChoices);
 
 /** Converts the query of the page's address into a search of the API. */
 export function searchOf(query: URLSearchParams): URLSearchParams {
@@ -30,10 +33,7 @@ export function searchOf(query: URLSearchParams): URLSearchParams {
 
 export function Filters({ children }: { children: ComponentChildren }) {
   const [query] = useQuery();
-  const countries = useLoaded<Term[]>("/api/products/countries").data ?? [];
-  const chosen = query.get("country");
-  // Until the list is there, or if the shop has no such wine: the form must not lose the choice.
-  const unlisted = chosen && !countries.some(({ en }) => en === chosen);
+
   const { best, newest, ...sorts } = text.sorts;
   return (
     <SearchForm label={text.search} hint={text.searchHint} first={children} Words={SuggestingField}>
@@ -57,16 +57,7 @@ export function Filters({ children }: { children: ComponentChildren }) {
           <input type="checkbox" name="available" value="true" checked={query.has("available")} />
           <span>{text.available}</span>
         </label>
-        <Select
-          name="country"
-          label={text.country}
-          options={[
-            ["", text.anyCountry],
-            ...[...countries, ...(unlisted ? [{ en: chosen, ko: chosen }] : [])]
-              .map((country): [string, string] => [country.en, country[language]])
-              .sort(([, a], [, b]) => a.localeCompare(b)),
-          ]}
-        />
+
         <Select
           name="maxPrice"
           label={text.price}
@@ -86,6 +77,7 @@ export function Filters({ children }: { children: ComponentChildren }) {
           })}
         />
       </div>
+      <FacetFilters search={searchOf(query)} Choices={Choices} />
     </SearchForm>
   );
 }

@@ -3,10 +3,11 @@ import type { SaleEvent, Wine } from "../../common/api";
 import { now } from "../../common/clock";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { longDay, number, time, weekday, money } from "../../common/format";
-import { Bottle, titleOf } from "../../common/pictures";
+import { Bottle } from "../../common/pictures";
 import { Tally } from "../../common/Tally";
-import { calendarEntry } from "../release/calendarEntry";
+import { RemindMe } from "../release/RemindMe";
 import { openingOf } from "../release/openingOf";
+import { titleOf } from "../../common/wineTexts";
 
 const A_WEEK = 7 * 86_400_000;
 
@@ -28,25 +29,21 @@ export function ReleaseBanner({ event, wine }: { event: SaleEvent; wine: Wine | 
         <h1 id="release">
           {isOpen
             ? text.open(title)
-            : text.upcoming(`${day} ${time(opensAt)}`, event.quantity, title)}
+            : text.upcoming(`${day} ${time(opensAt)}`, event.quantity, title, wine?.packSize)}
         </h1>
         {isOpen ? (
           <p class="number">
             {number(event.remaining)}
-            <small>{messages.left}</small>
+            <small>{messages.left(wine?.packSize)}</small>
           </p>
         ) : (
           <Countdown seconds={seconds} />
         )}
         <Tally count={event.remaining} of={event.quantity} />
         <div class="row">
-          <p class="soft">{price && text.terms(money(price), event.perCustomer)}</p>
+          <p class="soft">{price && text.terms(money(price), event.perCustomer, wine?.packSize)}</p>
           <div class="row push">
-            {!isOpen && (
-              <a class="button" {...calendarEntry({ ...event, startsAt: opensAt })}>
-                {text.addToCalendar}
-              </a>
-            )}
+            {!isOpen && <RemindMe event={{ ...event, startsAt: opensAt }} wine={wine} />}
             <a class="button primary" href={`/events/${event.id}`}>
               {isOpen ? text.go : text.about}
             </a>

@@ -12,12 +12,18 @@ import { Unloaded } from "../Unloaded";
 import { Filters, searchOf } from "./Filters";
 import { ProductCard } from "../../common/ProductCard";
 import { ReleaseBanner } from "./ReleaseBanner";
+import { Welcome } from "./Welcome";
+import { salesOf } from "../../common/sales";
+import { Pagination } from "../../common/Pagination";
 
 type Found = Api["FoundProducts"];
 
 const everyHalfMinute = () => 30_000;
 
-/** Stays true while an emptied field has the focus, so that nothing pushes it off the screen. */
+/**
+ * Whether the visitor is searching. It stays true while an emptied search field has the focus, so
+ * that returning content does not push the field off the screen.
+ */
 function useSearching(query: URLSearchParams) {
   const was = useRef(false);
   was.current =
@@ -25,7 +31,10 @@ function useSearching(query: URLSearchParams) {
   return was.current;
 }
 
-/** All wines, after the next sale event. The search is in the address; its results come first. */
+/**
+ * Shows the next release and all wines. During a search, which is kept in the URL, the results come
+ * first.
+ */
 export function ShelfPage() {
   const [query] = useQuery();
   const isSearching = useSearching(query);
@@ -40,9 +49,10 @@ export function ShelfPage() {
     first && wines.data && !listed ? `/api/products/${first.productId}` : undefined,
   );
   const hasCards = !isSearching && isLoggedIn();
-  const allocations = useLoaded<OwnAllocation[]>(hasCards ? "/api/allocations/me" : undefined);
+  const allocations = useLoaded<OwnAllocation[]>(isLoggedIn() ? "/api/allocations/me" : undefined);
   const later = useLaterPages(hasCards);
-  // The first date format is slow to create. Done while the wines load, it does not delay them.
+  // Creating the first date format is slow. Doing it while the wines load keeps it from delaying
+  // them.
   useEffect(() => void setTimeout(time, 0, now()), []);
   if (!wines.data) return <Unloaded loaded={wines} />;
   if (!events.data) return <Unloaded loaded={events} />;
@@ -50,10 +60,11 @@ export function ShelfPage() {
   const { content, page, match = "EXACT" } = wines.data;
   const next = !isSearching && first;
   const wineOfNext = [listed, released.data].find((it) => it?.id === first?.productId);
-  // A picture or a longer name that came later would push the wines down.
+  // The page waits for the release's wine, because a picture or a longer name that arrived later
+  // would push the wines down.
   if (next && !wineOfNext && !released.data && !released.problem)
     return <Unloaded loaded={released} />;
-  // So would the card of an allocation.
+  // The card of an allocation would also push the wines down if it arrived later.
   const areCardsKnown = allocations.data
     ? allocations.data.length === 0 || later
     : allocations.problem || allocations.isAway;
@@ -65,6 +76,7 @@ export function ShelfPage() {
   return (
     <Page title={text.title}>
       {hasCards && typeof later === "object" && <later.OpenAllocations {...allocations} />}
+      {!isSearching && <Welcome />}
       {next && <ReleaseBanner event={next} wine={wineOfNext} />}
       <section class="stack wide" aria-labelledby="wines">
         <Filters>
@@ -82,37 +94,12 @@ export function ShelfPage() {
               key={wine.id}
               Heading={next ? "h3" : "h2"}
               wine={wine}
-              release={releases.find(({ productId }) => productId === wine.id)}
+              {...salesOf(wine, releases, allocations.data)}
             />
           ))}
         </ul>
         {page.totalPages > 1 && <Pagination number={page.number} pages={page.totalPages} />}
       </section>
     </Page>
-  );
-}
-
-function Pagination({ number, pages }: { number: number; pages: number }) {
-  const [query] = useQuery();
-  const to = (page: number) => {
-    const next = new URLSearchParams(query);
-    next.set("page", String(page));
-    return `/?${next}`;
-  };
-  return (
-    <nav class="pagination" aria-label={messages.shelf.pages}>
-      {Array.from({ length: pages }, (_, page) =>
-        page === number ? (
-          <span aria-current="page">{page + 1}</span>
-        ) : (
-          <a href={to(page)}>{page + 1}</a>
-        ),
-      )}
-      {number + 1 < pages && (
-        <a href={to(number + 1)} rel="next">
-          {messages.shelf.next}
-        </a>
-      )}
-    </nav>
   );
 }

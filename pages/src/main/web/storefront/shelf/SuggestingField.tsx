@@ -2,15 +2,17 @@ import { useEffect, useState } from "preact/hooks";
 import { messages } from "../../messages";
 import type { Api } from "../../common/api";
 import { language } from "../../common/language";
-import { titleOf } from "../../common/pictures";
 import { go, useQuery } from "../../common/router";
 import type { WordsProps } from "../../common/SearchForm";
 import { useLoaded } from "../../common/useLoaded";
+import { titleOf } from "../../common/wineTexts";
 
 type Suggestions = Api["Suggestions"];
 
-/** A search field that suggests grapes, regions, countries and wines: a combobox of WAI-ARIA. A
- * `<datalist>` would hide all that is not spelled as typed. */
+/**
+ * A search field that suggests grapes, regions, countries and wines. It is a WAI-ARIA combobox,
+ * because a `<datalist>` would hide every suggestion that is not spelled exactly as typed.
+ */
 export function SuggestingField({ field, ...input }: WordsProps) {
   const [query] = useQuery();
   const q = query.get("q");

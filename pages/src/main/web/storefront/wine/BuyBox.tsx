@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { messages } from "../../messages";
 import type { Wine } from "../../common/api";
 import { addToBasket } from "../basket/basket";
+import { BuyerRights } from "../BuyerRights";
 import { Checkout } from "../Checkout";
 import { logInFirst } from "../../common/member";
 import { Price } from "../../common/Price";
@@ -56,6 +57,7 @@ export function BuyBox({ wine }: { wine: Wine }) {
           </button>
         )}
       </div>
+      <BuyerRights />
     </section>
   );
 }

@@ -1,50 +1,46 @@
+import type { ComponentChildren } from "preact";
 import { messages } from "../../messages";
 import type { Wine } from "../../common/api";
 import { sizeOf } from "../../common/pictures";
-import { producerOf, termsOf } from "../../common/wineTexts";
+import { producerOf, tastingNoteOf, termsOf } from "../../common/wineTexts";
 import { Glass } from "../Glass";
 
-export function Facts({ of: wine, withProducer = false }: { of: Wine; withProducer?: boolean }) {
+/** What the merchant has entered about a wine. A fact that is not known is left out. */
+export function Facts({ of: wine }: { of: Wine }) {
   const text = messages.wine.facts;
-  const { country, region, grapes } = termsOf(wine);
+  const { country, region, grapes, pairings, critics } = termsOf(wine);
+  const scores = wine.scores?.map(({ critic, points, outOf }, index) => (
+    <p>
+      <b>{points}</b>/{outOf} {critics?.[index] ?? critic}
+    </p>
+  ));
+  const facts: [name: string, value: ComponentChildren][] = [
+    [text.tastingNote, tastingNoteOf(wine)],
+    [text.pairings, pairings?.join(", ")],
+    [text.scores, scores?.length && scores],
+    [text.producer, producerOf(wine)],
+    [
+      text.type,
+      <>
+        <Glass type={wine.type} /> {messages.types[wine.type]}
+      </>,
+    ],
+    [text.from, region ? `${country}, ${region}` : country],
+    [text.grapes, grapes.join(", ")],
+    [text.vintage, wine.vintage ?? (wine.nonVintage && text.severalYears)],
+    [text.size, sizeOf(wine)],
+    [text.alcohol, wine.abv !== null && `${wine.abv}%`],
+  ];
   return (
     <dl class="facts">
-      {withProducer && (
-        <div>
-          <dt>{text.producer}</dt>
-          <dd>{producerOf(wine)}</dd>
-        </div>
-      )}
-      <div>
-        <dt>{text.type}</dt>
-        <dd>
-          <Glass type={wine.type} /> {messages.types[wine.type]}
-        </dd>
-      </div>
-      <div>
-        <dt>{text.from}</dt>
-        <dd>
-          {country}, {region}
-        </dd>
-      </div>
-      <div>
-        <dt>{text.grapes}</dt>
-        <dd>{grapes.join(", ")}</dd>
-      </div>
-      {(wine.vintage || wine.nonVintage) && (
-        <div>
-          <dt>{text.vintage}</dt>
-          <dd>{wine.vintage ?? text.severalYears}</dd>
-        </div>
-      )}
-      <div>
-        <dt>{text.size}</dt>
-        <dd>{sizeOf(wine)}</dd>
-      </div>
-      <div>
-        <dt>{text.alcohol}</dt>
-        <dd>{wine.abv}%</dd>
-      </div>
+      {facts
+        .filter(([, value]) => value)
+        .map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
     </dl>
   );
 }

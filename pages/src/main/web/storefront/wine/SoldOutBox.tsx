@@ -4,12 +4,14 @@ import type { Api, Order, PageOf, Wine } from "../../common/api";
 import { ordinalEnding } from "../../common/format";
 import { call, isLoggedIn } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
+import { BuyerRights } from "../BuyerRights";
 import { placeOrder } from "../Checkout";
 import { Failure } from "../../common/Failure";
 import { logInFirst, member } from "../../common/member";
 import { useAction } from "../../common/useAction";
 import { Price } from "../../common/Price";
 import { useCouponChoice } from "../useCouponChoice";
+import { soldOutTexts } from "../../messages/shelf";
 
 /** For a sold-out wine: join the queue, or get a restock notice. */
 export function SoldOutBox({ wine }: { wine: Wine }) {
@@ -20,7 +22,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const [wanted, want] = useState<"RESERVE" | "NOTIFY">("RESERVE");
   const { coupon, field } = useCouponChoice(wine.price);
   const { isBusy, problem, run } = useAction();
-  const text = messages.soldOut;
+  const text = soldOutTexts;
 
   const mine = waiting.data?.content.find(({ lines }) =>
     lines.some(({ productId }) => productId === wine.id),
@@ -108,6 +110,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       <button class="button primary large" aria-disabled={isBusy}>
         {wanted === "RESERVE" ? text.reserveButton : text.notify}
       </button>
+      {wanted === "RESERVE" && <BuyerRights />}
     </form>
   );
 }

@@ -1,65 +1,73 @@
 import { messages } from "../../messages";
-import type { PageOf, SaleEvent, Wine } from "../../common/api";
-import { longDay, number, time } from "../../common/format";
+import type { OwnAllocation, PageOf, SaleEvent, Wine } from "../../common/api";
+import { Availability } from "../../common/Availability";
 import { Page } from "../../common/Page";
-import { Bottle, titleOf } from "../../common/pictures";
-import { useLoaded } from "../../common/useLoaded";
-import { descriptionOf, nameOf, producerOf } from "../../common/wineTexts";
+import { Bottle } from "../../common/pictures";
+import { salesOf } from "../../common/sales";
+import { isLoggedIn } from "../../common/session";
+import { useLoaded, type Loaded } from "../../common/useLoaded";
+import { descriptionOf, titleOf } from "../../common/wineTexts";
 import { Unloaded } from "../Unloaded";
 import { BuyBox } from "./BuyBox";
 import { Facts } from "./Facts";
-import { SoldOutBox } from "./SoldOutBox";
+import { ReleaseBox } from "./ReleaseBox";
+import { useLaterPages } from "../useLaterPages";
+import { laterPart } from "../laterPart";
+import { FurtherPhotos } from "./FurtherPhotos";
+
+const SoldOutBox = laterPart((later) => later.SoldOutBox);
 
 const everyTenSeconds = () => 10_000;
+const everyHalfMinute = () => 30_000;
+
+const isAwaited = ({ data, problem, isAway }: Loaded<unknown>) => !data && !problem && !isAway;
 
 export function WinePage({ id }: { id: string }) {
   const loaded = useLoaded<Wine>(`/api/products/${id}`, everyTenSeconds);
   const wine = loaded.data;
-  const events = useLoaded<PageOf<SaleEvent>>(wine?.available === 0 ? "/api/events" : undefined);
-  const release = events.data?.content.find((it) => it.productId === id && it.status !== "CLOSED");
+  const events = useLoaded<PageOf<SaleEvent>>("/api/events?size=100", everyHalfMinute);
+  const allocations = useLoaded<OwnAllocation[]>(isLoggedIn() ? "/api/allocations/me" : undefined);
+  const { release, share } = wine ? salesOf(wine, events.data?.content, allocations.data) : {};
+  const isSoldOut = wine?.available === 0 && wine.forSale && !release && !isAwaited(events);
+  const later = useLaterPages(!!share || !!isSoldOut);
   if (!wine) return <Unloaded loaded={loaded} />;
+  // Until its sales are known, the wine would be shown as sold out.
+  if (wine.available === 0 && isAwaited(events)) return <Unloaded loaded={events} />;
+  if (wine.available === 0 && isLoggedIn() && isAwaited(allocations))
+    return <Unloaded loaded={allocations} />;
+  // The choices for a sold-out wine would push its facts down if they arrived later.
+  if (isSoldOut && !later) return <Unloaded loaded={loaded} />;
 
   return (
     <Page title={titleOf(wine)}>
       <div class="product">
         <div class="bottle">
           <Bottle of={wine} />
-          <p class="stock">
-            {wine.available > 0 ? (
-              <>
-                <b>{number(wine.available)}</b> {messages.left}
-              </>
-            ) : (
-              <b class="soft">
-                {wine.forSale === false ? messages.shelf.offSale : messages.shelf.soldOut}
-              </b>
-            )}
-          </p>
+          <Availability of={wine} release={release} share={share} />
         </div>
         <header>
           <h1 class="name">{titleOf(wine)}</h1>
-          {nameOf(wine) !== wine.name && (
+          {wine.title && titleOf(wine) !== wine.title && (
             <p class="name soft" lang="en">
-              {wine.name}
+              {wine.title}
             </p>
           )}
-          <p class="soft">{producerOf(wine)}</p>
         </header>
         <div class="stack wide">
           {descriptionOf(wine) && <p>{descriptionOf(wine)}</p>}
-          {release && (
-            <p class="notice">
-              {messages.wine.inRelease(longDay(release.startsAt), time(release.startsAt))}{" "}
-              <a href={`/events/${release.id}`}>{messages.release.go}</a>
-            </p>
+          {share && typeof later === "object" && (
+            <later.AllocationCard allocation={share} reload={allocations.reload} />
           )}
-          {wine.forSale === false ? (
-            <p class="notice">{messages.wine.offSale}</p>
-          ) : wine.available > 0 ? (
+          {share && later === "failed" && <a href="/allocations">{messages.wine.toShare}</a>}
+          {release && <ReleaseBox release={release} wine={wine} />}
+          {wine.available > 0 ? (
             <BuyBox wine={wine} />
+          ) : release || share ? null : wine.forSale === false ? (
+            <p class="notice">{messages.wine.offSale}</p>
           ) : (
             <SoldOutBox wine={wine} />
           )}
+          <FurtherPhotos of={wine} />
           <Facts of={wine} />
         </div>
       </div>

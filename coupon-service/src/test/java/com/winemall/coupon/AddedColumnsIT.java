@@ -42,7 +42,8 @@ class AddedColumnsIT {
                             new RedeemCoupon(
                                     new CommandId(order + "/redeem"), order, customer, code, 5_000);
                     assertThat(handler.handle(List.of(redeem)))
-                            .containsExactly(new CouponRedeemed(redeem.commandId(), order, 1_000));
+                            .containsExactly(
+                                    new CouponRedeemed(redeem.commandId(), order, 1_000, null));
                     handler.handle(
                             List.of(
                                     new ReturnCoupon(

@@ -1,8 +1,6 @@
 package com.winemall.gateway;
 
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.Merchant;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.Providers;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.Trial;
 import com.winemall.tokens.TokenDecoder;
@@ -13,17 +11,11 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@EnableConfigurationProperties({
-    ConsumerLaw.class,
-    Merchant.class,
-    ShopCurrency.class,
-    Trial.class,
-    ShopUrl.class,
-    TokenProperties.class
-})
+@EnableConfigurationProperties({Trial.class, ShopUrl.class, TokenProperties.class})
 public class GatewayApplication {
 
     public static void main(String[] arguments) {
@@ -33,6 +25,11 @@ public class GatewayApplication {
     @Bean
     Clock clock() {
         return Clock.systemUTC();
+    }
+
+    @Bean
+    Providers providers(Environment environment) {
+        return Providers.of(environment);
     }
 
     @Bean

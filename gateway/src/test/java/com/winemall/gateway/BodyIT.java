@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -53,6 +54,12 @@ class BodyIT {
             assertThat(post(chunked(size)).json().path("length").asInt()).isEqualTo(size);
         }
         assertThat(post(BodyPublishers.noBody()).json().path("length").asInt()).isZero();
+    }
+
+    @Test
+    void only_staff_may_send_a_large_file() {
+        assertThat(postFile("CELLAR").json().path("length").asInt()).isEqualTo(TWO_MEGABYTES);
+        assertThat(postFile("CUSTOMER").status()).isEqualTo(413);
     }
 
     @Test
@@ -170,6 +177,16 @@ class BodyIT {
 
             assertThat(answer).startsWith("HTTP/1.1 400 ");
         }
+    }
+
+    private Client.Response postFile(String role) {
+        var client = Client.of(port);
+        var token = Tokens.until(Instant.now().plusSeconds(3_600), Client.newCustomer(), role);
+        return client.send(
+                client.to("/api/shipments/imports")
+                        .header("Authorization", "Bearer " + token)
+                        .header("Content-Type", "application/octet-stream")
+                        .POST(BodyPublishers.ofByteArray(new byte[TWO_MEGABYTES])));
     }
 
     private Client.Response post(BodyPublisher body) {

@@ -219,6 +219,18 @@ class EntriesIT {
     }
 
     @Test
+    void a_click_that_is_sent_as_a_request_learns_when_to_try_again() {
+        reply(_ -> Mono.just(Map.of()));
+        FakeBackends.ORDERS.refuse(path, 17);
+        try (var page = OpenPage.ofMember(port, token)) {
+            page.say(Map.of("type", "enter", "id", 1, "path", path));
+
+            assertThat(page.await("answer"))
+                    .hasToString("{\"type\":\"answer\",\"id\":1,\"status\":429,\"retryAfter\":17}");
+        }
+    }
+
+    @Test
     void a_connection_can_only_enter_and_only_for_a_member_within_the_limits() {
         reply(_ -> Mono.just(ADMITTED));
         try (var visitor = OpenPage.ofVisitor(port, "/api/live");

@@ -1,6 +1,7 @@
 package com.winemall.gateway;
 
 import com.winemall.embedded.FreePorts;
+import com.winemall.settings.SavedSettings;
 import com.winemall.tokens.Revocation;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -58,6 +59,8 @@ final class FakeService {
     private final FakeFeed feed = new FakeFeed();
     private final List<Revocation> revocations = new CopyOnWriteArrayList<>();
     private final Map<String, Function<JsonNode, Mono<?>>> scripted = new ConcurrentHashMap<>();
+    private volatile @Nullable SavedSettings settings;
+    private final Map<String, Integer> refused = new ConcurrentHashMap<>();
     private @Nullable DisposableServer server;
 
     FakeService(String name) {
@@ -88,6 +91,11 @@ final class FakeService {
         revocations.add(new Revocation(customer, 1));
     }
 
+    /// Sets this service's copy of the shop's settings.
+    void keep(SavedSettings saved) {
+        settings = saved;
+    }
+
     /// Responds to this path with JSON instead.
     ///
     /// @param response is given the request's body
@@ -95,8 +103,14 @@ final class FakeService {
         scripted.put(path, response);
     }
 
+    /// Responds to this path with 429 and a `Retry-After` of so many seconds.
+    void refuse(String path, int retryAfter) {
+        refused.put(path, retryAfter);
+    }
+
     void forgetScripts() {
         scripted.clear();
+        refused.clear();
     }
 
     /// Also closes its connections.
@@ -120,6 +134,7 @@ final class FakeService {
                                             .get("/v3/api-docs", this::document)
                                             .get("/actuator/prometheus", this::secret)
                                             .get("/revocations", this::revocations)
+                                            .get("/shop-settings", this::settings)
                                             .ws("/live-feed", feed::serve)
                                             .route(_ -> true, this::answer))
                             .bindNow();
@@ -139,11 +154,23 @@ final class FakeService {
         return response.sendString(Mono.just("the service's own affairs"));
     }
 
+    private Publisher<Void> settings(HttpServerRequest request, HttpServerResponse response) {
+        var saved = settings;
+        long after = Long.parseLong(request.uri().substring(request.uri().indexOf('=') + 1));
+        return saved == null || saved.version() <= after
+                ? response.status(204).send()
+                : response.sendByteArray(Mono.just(JSON.writeValueAsBytes(saved)));
+    }
+
     private Publisher<Void> revocations(HttpServerRequest request, HttpServerResponse response) {
         return response.sendString(Mono.just(JSON.writeValueAsString(revocations)));
     }
 
     private Publisher<Void> answer(HttpServerRequest request, HttpServerResponse response) {
+        var retryAfter = refused.get(request.uri());
+        if (retryAfter != null) {
+            return response.status(429).header("Retry-After", retryAfter.toString()).send();
+        }
         var script = scripted.get(request.uri());
         if (script != null) {
             return response.sendString(

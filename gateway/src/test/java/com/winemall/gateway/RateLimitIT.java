@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 @GatewayTest
+@Tag("slow")
 class RateLimitIT {
 
     private static final int PERSON_BURST = 20;
@@ -167,7 +168,6 @@ class RateLimitIT {
     /// Without Redis the handshake is answered at once, before the web server has read the
     /// request's end.
     @Test
-    @Tag("slow")
     void a_websocket_that_was_opened_without_redis_outlives_the_request_timeout() {
         FakeBackends.REDIS.cut();
         await().until(() -> !limitsWork());

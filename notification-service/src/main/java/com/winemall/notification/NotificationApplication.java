@@ -1,7 +1,5 @@
 package com.winemall.notification;
 
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.Merchant;
 import com.winemall.settings.Retention;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.security.AccessRules;
@@ -13,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@EnableConfigurationProperties({ConsumerLaw.class, Merchant.class, Retention.class, ShopUrl.class})
+@EnableConfigurationProperties({Retention.class, ShopUrl.class})
 public class NotificationApplication {
 
     public static void main(String[] arguments) {
@@ -25,7 +23,10 @@ public class NotificationApplication {
         return requests ->
                 requests.requestMatchers("/api/notifications/mine")
                         .authenticated()
-                        .requestMatchers("/api/notifications/new-order-recipients")
+                        .requestMatchers(
+                                "/api/notifications/new-order-recipients",
+                                "/api/opening/**",
+                                "/api/announcements/**")
                         .hasRole("ADMIN")
                         .requestMatchers("/api/notifications/**")
                         .hasRole("SUPPORT")

@@ -16,6 +16,20 @@ public interface NotificationProblem {
     Problem TOO_MANY_SUBSCRIPTIONS =
             new Problem("TOO_MANY_SUBSCRIPTIONS", 409, "Too many restock notices");
 
+    Problem EVENT_NOT_FOUND = new Problem("EVENT_NOT_FOUND", 404, "There is no such release");
+
+    Problem RELEASE_NOT_PLANNED =
+            new Problem("RELEASE_NOT_PLANNED", 409, "The release has opened or is over");
+
+    Problem ANNOUNCEMENT_NOT_DRAFT =
+            new Problem("ANNOUNCEMENT_NOT_DRAFT", 409, "The announcement is no longer a draft");
+
+    Problem NOTHING_TO_ANNOUNCE =
+            new Problem("NOTHING_TO_ANNOUNCE", 409, "The sale is over, or the wines are off sale");
+
+    Problem SELLER_INCOMPLETE =
+            new Problem("SELLER_INCOMPLETE", 409, "The seller's particulars are missing");
+
     Problem BAD_SIGNATURE =
             new Problem("BAD_SIGNATURE", 401, "The message is not signed by Amazon SNS");
     Problem SIGNATURE_EXPIRED =

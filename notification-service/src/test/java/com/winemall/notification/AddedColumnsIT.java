@@ -112,7 +112,7 @@ class AddedColumnsIT {
                         now));
         receive("orders", new OrderDelivered(order, 9, customer, now));
         call(customer, HttpMethod.PUT, "/api/products/" + product + "/restock-subscription", 204);
-        receive("restock", new StockReplenished(product, 2, "Barolo", 6, now.plusSeconds(1)));
+        receive("restock", new StockReplenished(product, 2, "Barolo", 6, now.plusSeconds(1), null));
 
         await().until(() -> SES.mailsTo(address).size() == 2);
         call(

@@ -11,6 +11,7 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.LocalizedText;
@@ -41,12 +42,19 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
+import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
+import com.winemall.notification.customer.ConsentRenewals;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.ses.SesServer;
 import com.winemall.notification.mail.ses.SesServer.Answer;
 import com.winemall.test.BadRecords;
@@ -61,10 +69,12 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
@@ -90,6 +100,7 @@ import tools.jackson.databind.json.JsonMapper;
             "winemall.mail.ses.access-key=key",
             "winemall.mail.ses.secret-key=secret"
         })
+@Tag("slow")
 class NotificationServiceIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -158,8 +169,8 @@ class NotificationServiceIT {
         OUTCOMES.send(completed(order));
 
         var mail = awaitMail();
-        assertThat(mail.from()).isEqualTo("WineMall <no-reply@winemall.example>");
-        assertThat(mail.subject()).isEqualTo("[WineMall] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
+        assertThat(mail.from()).isEqualTo("Test Cellar <no-reply@winemall.example>");
+        assertThat(mail.subject()).isEqualTo("[Test Cellar] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
         assertThat(mail.text())
                 .contains("김하늘 고객님, 안녕하세요.")
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
@@ -187,7 +198,7 @@ class NotificationServiceIT {
 
         var mail = awaitMail();
         assertThat(mail.subject())
-                .isEqualTo("[WineMall] Your wines are set aside. Please complete your payment.");
+                .isEqualTo("[Test Cellar] Your wines are set aside. Please complete your payment.");
         assertThat(mail.text())
                 .contains("Dear Jane,")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
@@ -209,7 +220,7 @@ class NotificationServiceIT {
         assertThat(awaitMail().text())
                 .contains(
                         locale.equals("ko")
-                                ? "- 바롤로 2019: 주문하신 수량 3병, 구매 가능 수량 1병"
+                                ? "- 바롤로 2019: 주문하신 수량 3개, 구매 가능 수량 1개"
                                 : "- 바롤로 2019: ordered 3, available 1");
         assertThat(awaitListed(order, "SENT").at("/kind").asString()).isEqualTo("OUT_OF_STOCK");
     }
@@ -224,15 +235,15 @@ class NotificationServiceIT {
         OUTCOMES.send(canceled(reason, List.of(), CouponProblem.EXPIRED));
 
         var mail = awaitMail();
-        assertThat(mail.subject()).isEqualTo("[WineMall] Your order has been cancelled");
+        assertThat(mail.subject()).isEqualTo("[Test Cellar] Your order has been cancelled");
         assertThat(mail.text()).contains("The coupon has expired.");
     }
 
     @Test
     void each_correction_of_a_shipment_is_a_mail_once() {
         USERS.send(registered("Jane", "en"));
-        var first = new OrderShipped(order, 6, customer, "CJ", "KP-1", DUE, null, null);
-        var corrected = new OrderShipped(order, 7, customer, "CJ", "KP-2", DUE, true, null);
+        var first = new OrderShipped(order, 6, customer, "CJ", "KP-1", DUE, null, null, null);
+        var corrected = new OrderShipped(order, 7, customer, "CJ", "KP-2", DUE, true, null, null);
 
         for (var event : List.of(first, first, corrected, corrected)) {
             ORDERS.send(event);
@@ -251,7 +262,7 @@ class NotificationServiceIT {
         var parcels =
                 List.of(new Parcel("1", "https://carrier.test/?a=b&n=1"), new Parcel("2", null));
 
-        ORDERS.send(new OrderShipped(order, 6, customer, "CJ", "1", DUE, null, parcels));
+        ORDERS.send(new OrderShipped(order, 6, customer, "CJ", "1", DUE, null, parcels, null));
 
         var mail = awaitMail();
         assertThat(mail.text())
@@ -283,7 +294,9 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
         var text = new LocalizedText("서울", "Seoul");
         var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
-        ORDERS.send(new OrderReady(order, 6, customer, "012345", text, text, text, collectBy, DUE));
+        ORDERS.send(
+                new OrderReady(
+                        order, 6, customer, "012345", text, text, text, collectBy, DUE, null));
         assertThat(awaitMail().text()).contains("Pick-up code: 012345");
         assertThat(awaitListed(order, "PENDING").get("kind").asString())
                 .isEqualTo("PICKUP_REMINDER");
@@ -294,6 +307,79 @@ class NotificationServiceIT {
         await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(SES.mailsTo(address).getLast().text()).contains("You did not pick it up by");
         awaitListed(order, "WITHDRAWN");
+    }
+
+    @Test
+    void an_order_that_is_made_ready_again_gets_its_new_code_and_one_reminder(
+            @Autowired JdbcClient database) {
+        USERS.send(registered("Jane", "en"));
+        var text = new LocalizedText("서울", "Seoul");
+        var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
+        ORDERS.send(
+                new OrderReady(
+                        order, 6, customer, "111111", text, text, text, collectBy, DUE, null));
+        awaitMail();
+
+        ORDERS.send(new OrderEvent.ReadinessWithdrawn(order, 7, customer, DUE));
+        ORDERS.send(
+                new OrderReady(
+                        order, 8, customer, "222222", text, text, text, collectBy, DUE, null));
+
+        await().until(() -> SES.mailsTo(address).size() == 3);
+        assertThat(SES.mailsTo(address))
+                .anyMatch(mail -> mail.text().contains("no longer valid"))
+                .anyMatch(mail -> mail.text().contains("222222"));
+        assertThat(
+                        database.sql(
+                                        "select facts ->> 'code' from mail where cause = ? and status = 'PENDING'")
+                                .param(order + "/pickup")
+                                .query(String.class)
+                                .list())
+                .containsExactly("222222");
+    }
+
+    @Test
+    void each_withdrawal_and_its_refusal_is_a_mail_once() {
+        USERS.send(registered("Jane", "en"));
+        var line = new PricedLine(newProduct(), "Barolo", 20_000, 1);
+        var first = new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE);
+
+        List.<OrderEvent>of(
+                        first,
+                        first,
+                        new OrderEvent.WithdrawalRequested(order, 7, customer, line, DUE),
+                        new OrderEvent.WithdrawalEnded(
+                                order, 8, customer, line, true, "It was opened.", DUE))
+                .forEach(ORDERS::send);
+
+        await().until(() ->
+                SES.mailsTo(address).stream()
+                        .anyMatch(mail -> mail.text().contains("It was opened.")));
+        assertThat(list("?orderId=" + order).findValuesAsString("kind"))
+                .containsExactlyInAnyOrder(
+                        "WITHDRAWAL_CONFIRMED", "WITHDRAWAL_CONFIRMED", "WITHDRAWAL_ENDED");
+    }
+
+    @Test
+    void more_time_to_collect_is_a_mail_and_moves_the_deadline_in_later_mails() {
+        USERS.send(registered("Jane", "en"));
+        var text = new LocalizedText("서울", "Seoul");
+        var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
+        var later = Instant.parse("2036-03-05T05:05:00Z");
+        ORDERS.send(
+                new OrderReady(
+                        order, 6, customer, "012345", text, text, text, collectBy, DUE, null));
+        awaitMail();
+
+        ORDERS.send(
+                new OrderReady(order, 7, customer, "012345", text, text, text, later, DUE, true));
+        await().until(() -> SES.mailsTo(address).size() == 2);
+        OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
+
+        await().until(() -> SES.mailsTo(address).size() == 3);
+        assertThat(SES.mailsTo(address).get(1).text()).contains("more time", "5 March 2036");
+        assertThat(SES.mailsTo(address).get(2).text())
+                .contains("did not pick it up by Wednesday, 5 March 2036");
     }
 
     @Test
@@ -319,16 +405,20 @@ class NotificationServiceIT {
     void staff_who_want_it_get_one_mail_for_each_paid_order() {
         USERS.send(registered("Jane", "en"));
         var cellar = "cellar-" + address;
-        var paid = new OrderEvent.OrderPaid(order, 5, customer, 2, 170_000, DUE, null);
         setRecipients("[\"no address\"]").isBadRequest();
         setRecipients("[\"%s\",\"%s\"]".formatted(cellar, "Cellar-" + address)).isOk();
 
+        var paid = new OrderEvent.OrderPaid(order, 5, customer, 2, 170_000, Instant.now(), null);
+        var paidBefore = new OrderEvent.OrderPaid(newOrder(), 5, customer, 1, 1_000, DUE, null);
+
         ORDERS.send(paid);
         ORDERS.send(paid);
-        await().until(() -> !SES.mailsTo(cellar).isEmpty());
+        ORDERS.sendAfter(paid, paidBefore);
+        await().until(() -> !SES.mailsTo(cellar).isEmpty() && SES.mailsTo(address).size() == 2);
         setRecipients("[]").isOk();
-        ORDERS.send(new OrderEvent.OrderPaid(newOrder(), 5, customer, 1, 1_000, DUE, null));
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        ORDERS.send(
+                new OrderEvent.OrderPaid(newOrder(), 5, customer, 1, 1_000, Instant.now(), null));
+        await().until(() -> SES.mailsTo(address).size() == 3);
 
         assertThat(SES.mailsTo(cellar).getFirst().text()).contains(order.number());
         assertThat(
@@ -336,6 +426,50 @@ class NotificationServiceIT {
                                 .query(Long.class)
                                 .single())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void a_link_that_arrives_after_its_account_was_deleted_stores_no_address() {
+        var other = new CustomerId(UuidCreator.getTimeOrderedEpoch());
+        var left = new UserEvent.CustomerLeft(customer, 2, Instant.now());
+        USERS.send(left);
+        USERS.send(
+                new UserEvent.EmailConfirmationRequested(
+                        customer, 1, address, null, "en", "token", Instant.now()));
+        USERS.sendAfter(
+                left,
+                new UserEvent.PasswordResetRequested(
+                        other, 1, "other." + address, "en", "token", Instant.now()));
+
+        await().until(() -> !SES.mailsTo("other." + address).isEmpty());
+
+        assertThat(
+                        jdbc.sql("select count(*) from mail where address = ?")
+                                .param(address)
+                                .query(Long.class)
+                                .single())
+                .isZero();
+    }
+
+    @Test
+    void a_message_that_is_older_than_the_mails_that_are_kept_writes_none() {
+        var old = completed(newOrder());
+        var sentAt = Instant.now().minus(Duration.ofDays(181)).toString();
+        USERS.send(registered("Jane", "en"));
+
+        OUTCOMES.sendRaw(
+                old.key(),
+                JSON.writeValueAsBytes(old),
+                Map.of("ce_id", "old", "ce_type", "OrderCompleted", "ce_time", sentAt));
+        OUTCOMES.sendAfter(old, completed(order));
+
+        assertThat(awaitMail().text()).contains(order.number());
+        assertThat(
+                        jdbc.sql("select count(*) from mail where cause = ?")
+                                .param(old.key())
+                                .query(Long.class)
+                                .single())
+                .isZero();
     }
 
     private StatusAssertions setRecipients(String addresses) {
@@ -346,6 +480,25 @@ class NotificationServiceIT {
                 .body("{\"addresses\":" + addresses + "}")
                 .exchange()
                 .expectStatus();
+    }
+
+    @Test
+    void a_test_mail_is_sent_like_any_other_and_the_checklist_learns_of_it() {
+        http.post()
+                .uri("/api/opening/mail")
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(customer))
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(Map.of("address", address, "language", "EN"))
+                .exchange()
+                .expectStatus()
+                .isAccepted();
+
+        assertThat(awaitMail().subject()).isEqualTo("[Test Cellar] Your test email has arrived");
+        await().until(() -> get("/api/opening/mail").at("/last/status").asString().equals("SENT"));
+        var test = get("/api/opening/mail");
+        assertThat(test.at("/last/recipient").asString()).isEqualTo(address);
+        assertThat(test.at("/provider").asString()).isEqualTo("SIMULATOR");
+        assertThat(test.at("/bounced").asBoolean()).isFalse();
     }
 
     @Test
@@ -386,8 +539,8 @@ class NotificationServiceIT {
         assertThat(SES.mailsTo(address).getFirst().subject())
                 .isEqualTo(
                         locale.equals("ko")
-                                ? "[WineMall] 쿠폰이 도착했습니다: Spring"
-                                : "[WineMall] Your coupon is here: Spring");
+                                ? "[Test Cellar] 쿠폰이 도착했습니다: Spring"
+                                : "[Test Cellar] Your coupon is here: Spring");
         await().untilAsserted(() ->
                 assertThat(list(byRecipient("&status=SENT")).at("/content").valueStream())
                         .extracting(mail -> mail.at("/cause").asString())
@@ -428,6 +581,108 @@ class NotificationServiceIT {
     }
 
     @Test
+    void a_consent_and_its_withdrawal_are_each_confirmed_once() {
+        var given = new AdvertisingDecision(true, Instant.now(), false, "token-of-jane");
+        USERS.send(changed(1, false, given));
+        USERS.send(changed(2, false, given));
+
+        assertThat(awaitMail().text())
+                .contains("You have agreed that Test Cellar may send you advertising")
+                .contains("/api/advertising/unsubscribe?token=token-of-jane");
+
+        USERS.send(
+                changed(
+                        3,
+                        false,
+                        new AdvertisingDecision(false, Instant.now(), false, "token-of-jane")));
+
+        await().until(() -> SES.mailsTo(address).size() == 2);
+        assertThat(mailsOfCustomer()).containsExactly("CONSENT_GIVEN", "CONSENT_WITHDRAWN");
+    }
+
+    @Test
+    void an_imported_consent_sends_nothing_until_its_renewal_is_due(
+            @Autowired ConsentRenewals renewals) {
+        USERS.send(
+                changed(
+                        1,
+                        true,
+                        new AdvertisingDecision(
+                                true, Instant.parse("2020-03-01T03:00:00Z"), true, "imported")));
+        // An event from the version before leaves the consent as it is.
+        USERS.send(new CustomerChanged(customer, 2, address, "Jane", "en", Instant.now()));
+        await().until(() ->
+                jdbc.sql("select id from customer where id = ? and version = 2")
+                                .param(customer.value())
+                                .query()
+                                .listOfRows()
+                                .size()
+                        == 1);
+        renewals.writeDueMails();
+        assertThat(mailsOfCustomer()).isEmpty();
+
+        jdbc.sql(
+                        "update customer set consent_renewal_at = now() - interval '1 minute' where id = ?")
+                .param(customer.value())
+                .update();
+        renewals.writeDueMails();
+        renewals.writeDueMails();
+
+        assertThat(awaitMail().text())
+                .contains("1 March 2020", "/api/advertising/unsubscribe?token=imported")
+                .contains("/claim?customer=" + customer);
+        assertThat(mailsOfCustomer()).containsExactly("CONSENT_RENEWAL");
+    }
+
+    @Test
+    void a_mail_that_needs_a_consent_is_withdrawn_without_one(@Autowired Mails mails) {
+        USERS.send(registered("Jane", "en"));
+        await().until(() ->
+                jdbc.sql("select id from customer where id = ?")
+                                .param(customer.value())
+                                .query()
+                                .listOfRows()
+                                .size()
+                        == 1);
+
+        mails.write(
+                List.of(
+                        new Mail(
+                                mails.newId(),
+                                order.toString(),
+                                null,
+                                new Addressee.Customer(customer),
+                                new MailContent.ConsentRenewal(DUE))));
+
+        await().untilAsserted(() ->
+                assertThat(
+                                jdbc.sql("select status from mail where customer_id = ?")
+                                        .param(customer.value())
+                                        .query(String.class)
+                                        .single())
+                        .isEqualTo("WITHDRAWN"));
+    }
+
+    private CustomerChanged changed(long version, boolean unclaimed, AdvertisingDecision decision) {
+        var groups = List.of(new CustomerGroupId(order.value()));
+        return new CustomerChanged(
+                customer,
+                version,
+                address,
+                "Jane",
+                "en",
+                Instant.now(),
+                new Membership(groups, unclaimed, decision));
+    }
+
+    private List<String> mailsOfCustomer() {
+        return jdbc.sql("select kind from mail where customer_id = ? order by id")
+                .param(customer.value())
+                .query((row, _) -> row.getString("kind"))
+                .list();
+    }
+
+    @Test
     void an_older_version_of_a_customer_is_ignored() {
         USERS.send(new CustomerChanged(customer, 5, address, "New Name", "en", Instant.now()));
         USERS.send(registered("Old Name", "ko"));
@@ -459,7 +714,7 @@ class NotificationServiceIT {
         await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(SES.mailsTo(address))
                 .extracting(mail -> mail.subject())
-                .containsOnlyOnce("[WineMall] You are a VIP member now");
+                .containsOnlyOnce("[Test Cellar] You are now a VIP member");
     }
 
     @Test
@@ -481,7 +736,7 @@ class NotificationServiceIT {
                 .satisfies(mail -> assertThat(mail.text()).contains("/confirm?token=one-time\n"));
         assertThat(SES.mailsTo(previous))
                 .extracting(mail -> mail.subject())
-                .containsExactly("[WineMall] Your email address is about to change");
+                .containsExactly("[Test Cellar] Your email address is about to change");
     }
 
     @Test
@@ -500,34 +755,37 @@ class NotificationServiceIT {
                         3,
                         29_000,
                         now.minusSeconds(1),
-                        now.minusSeconds(9)));
+                        now.minusSeconds(9),
+                        null,
+                        null));
         QUEUES.send(
                 new QueueEvent.AllocationOffered(
-                        event, customer, 2, "Spring", 3, 29_000, end, now));
+                        event, customer, 2, "Spring", 3, 29_000, end, now, null, null, null, null));
         QUEUES.send(
                 new QueueEvent.AllocationOffered(
-                        event, customer, 2, "Spring", 3, 29_000, end, now));
+                        event, customer, 2, "Spring", 3, 29_000, end, now, null, null, null, null));
         QUEUES.send(
                 new QueueEvent.AllocationOffered(
-                        event, customer, 3, "Spring", 0, 29_000, end, now));
+                        event, customer, 3, "Spring", 0, 29_000, end, now, null, null, null, null));
         QUEUES.send(
-                new QueueEvent.AllocationEnding(event, customer, 4, "Spring", 1, 29_000, end, now));
-        QUEUES.send(new QueueEvent.AllocationWithdrawn(event, customer, 5, "Spring", now));
-        QUEUES.send(new QueueEvent.WishNotGranted(event, customer, 5, "Spring", now));
+                new QueueEvent.AllocationEnding(
+                        event, customer, 4, "Spring", 1, 29_000, end, now, null, null));
+        QUEUES.send(new QueueEvent.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
+        QUEUES.send(new QueueEvent.WishNotGranted(event, customer, 5, "Spring", now, null));
 
         await().until(() -> SES.mailsTo(address).size() >= 5);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
-                        "[WineMall] 3 bottles are yours: Spring",
-                        "[WineMall] You can wish for bottles: Spring",
-                        "[WineMall] Reminder: 1 bottle is still yours: Spring",
-                        "[WineMall] Our offer is withdrawn: Spring",
-                        "[WineMall] We could not grant your wish: Spring");
+                        "[Test Cellar] 3 bottles are yours: Spring",
+                        "[Test Cellar] You can request bottles: Spring",
+                        "[Test Cellar] Reminder: 1 bottle is still yours: Spring",
+                        "[Test Cellar] Our offer has been withdrawn: Spring",
+                        "[Test Cellar] We could not meet your request: Spring");
         assertThat(SES.mailsTo(address))
                 .anySatisfy(mail ->
                         assertThat(mail.text())
                                 .contains(
-                                        "Yours until: Friday, 4 December 2099, 18:00",
+                                        "Reserved until: Friday, 4 December 2099, 18:00",
                                         "/allocations\n"));
     }
 
@@ -536,13 +794,13 @@ class NotificationServiceIT {
         var event = new EventId(UuidCreator.getTimeOrderedEpoch());
         var calledOff = new EventId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", "en"));
-        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE));
-        QUEUES.send(new EventCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE));
+        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE, null));
+        QUEUES.send(new EventCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE, null));
         await().until(() -> SES.mailsTo(address).size() == 2);
 
-        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, DUE));
-        QUEUES.send(new QueueJoined(calledOff, customer, 3, "Night", 5, DUE));
-        QUEUES.send(new QueueJoined(event, customer, 8, "Evening", 5, DUE));
+        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, DUE, null));
+        QUEUES.send(new QueueJoined(calledOff, customer, 3, "Night", 5, DUE, null));
+        QUEUES.send(new QueueJoined(event, customer, 8, "Evening", 5, DUE, null));
 
         await().until(() ->
                 SES.mailsTo(address).stream().anyMatch(mail -> mail.subject().endsWith("Evening")));
@@ -558,29 +816,31 @@ class NotificationServiceIT {
         var now = Instant.now();
         USERS.send(registered("Jane", "en"));
 
-        OUTCOMES.send(new OrderAwaitingStock(order, 1, customer, newProduct(), "Barolo", 3, DUE));
-        OUTCOMES.send(new OrderAwaitingStock(order, 2, customer, newProduct(), "Barolo", 2, DUE));
-        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now));
-        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now));
+        OUTCOMES.send(
+                new OrderAwaitingStock(order, 1, customer, newProduct(), "Barolo", 3, DUE, null));
+        OUTCOMES.send(
+                new OrderAwaitingStock(order, 2, customer, newProduct(), "Barolo", 2, DUE, null));
+        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now, null));
+        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now, null));
         COUPONS.send(new CouponQueued(campaign, customer, 8, 9, "Spring", now));
         COUPONS.send(new CouponQueued(campaign, customer, 9, 8, null, now));
         COUPONS.send(new CouponQueueLeft(campaign, customer, 10, "Spring", false, now));
         await().until(() -> SES.mailsTo(address).size() >= 3);
-        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", now));
+        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", now, null));
         COUPONS.send(new CouponQueueLeft(campaign, customer, 11, "Spring", true, now));
         await().until(() -> SES.mailsTo(address).size() >= 5);
-        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now));
-        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now));
+        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
+        QUEUES.send(new EventCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
 
         await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
-                        "[WineMall] The sale has been called off: Noon",
-                        "[WineMall] You are in line: Barolo",
-                        "[WineMall] You are in line: Noon",
-                        "[WineMall] There was none left for you: Noon",
-                        "[WineMall] You are in line: Spring",
-                        "[WineMall] There was none left for you: Spring");
+                        "[Test Cellar] The sale has been called off: Noon",
+                        "[Test Cellar] You are in the queue: Barolo",
+                        "[Test Cellar] You are in the queue: Noon",
+                        "[Test Cellar] Sorry, none were left: Noon",
+                        "[Test Cellar] You are in the queue: Spring",
+                        "[Test Cellar] Sorry, none were left: Spring");
     }
 
     @Test
@@ -749,9 +1009,10 @@ class NotificationServiceIT {
 
         var checks = get("/audit/checks");
 
-        assertThat(checks.at("/0/name").asString())
-                .isEqualTo("each cause sends each person at most one mail");
-        assertThat(checks.size()).isEqualTo(5);
+        assertThat(checks.findValuesAsString("name"))
+                .contains(
+                        "each cause sends each person at most one mail",
+                        "every scheduled announcement begins at its time (grace 300 s)");
         assertThat(failingChecks()).isEmpty();
     }
 
@@ -810,7 +1071,7 @@ class NotificationServiceIT {
                             new OrderStockCommitted(order, 5, customer),
                             Topics.ORDER_QUEUES.name(),
                             new QueueClosed(
-                                    new EventId(customer.value()), customer, 1, "Noon", DUE),
+                                    new EventId(customer.value()), customer, 1, "Noon", DUE, null),
                             Topics.PRODUCT_EVENTS.name(),
                             new StockDepleted(newProduct(), 1, "Barolo", DUE),
                             Topics.COUPON_EVENTS.name(),
@@ -889,7 +1150,8 @@ class NotificationServiceIT {
                 10_000,
                 170_000,
                 false,
-                DUE);
+                DUE,
+                null);
     }
 
     private OrderCanceled canceled(

@@ -17,7 +17,11 @@ public class OrchestratorApplication {
     @Bean
     AccessRules accessRules() {
         return requests ->
-                requests.requestMatchers("/api/sagas/**", "/api/audit/**", "/api/dead-letters/**")
+                requests.requestMatchers(
+                                "/api/sagas/**",
+                                "/api/audit/**",
+                                "/api/dead-letters/**",
+                                "/api/databases/**")
                         .hasRole("ADMIN");
     }
 }

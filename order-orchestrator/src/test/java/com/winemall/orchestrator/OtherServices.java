@@ -247,7 +247,8 @@ public final class OtherServices implements AutoCloseable {
                 WINE,
                 "Almaviva",
                 position,
-                order.waitUntil());
+                order.waitUntil(),
+                null);
     }
 
     public static StockRejected rejected(
@@ -265,7 +266,7 @@ public final class OtherServices implements AutoCloseable {
 
     public static CouponRedeemed redeemed(OrderPlaced order, long discount) {
         return new CouponRedeemed(
-                command(order, "apply-coupon", "forward"), order.orderId(), discount);
+                command(order, "apply-coupon", "forward"), order.orderId(), discount, null);
     }
 
     public static CouponRejected couponRejected(OrderPlaced order, CouponProblem problem) {

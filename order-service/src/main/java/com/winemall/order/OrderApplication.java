@@ -5,14 +5,15 @@ import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentSettings;
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Retention;
-import com.winemall.settings.ShopCurrency;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.Trial;
+import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.starter.notifications.PostgresNotifications;
 import com.winemall.starter.security.AccessRules;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.function.Supplier;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
@@ -23,8 +24,8 @@ import org.springframework.http.HttpMethod;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@EnableConfigurationProperties({ConsumerLaw.class, Retention.class, ShopUrl.class, Trial.class})
-@Import(PostgresNotifications.class)
+@EnableConfigurationProperties({Retention.class, ShopUrl.class, Trial.class})
+@Import({ColumnChoices.class, PostgresNotifications.class})
 public class OrderApplication {
 
     public static void main(String[] arguments) {
@@ -37,18 +38,27 @@ public class OrderApplication {
     }
 
     @Bean
-    PaymentMode paymentMode(ShopCurrency shop, Trial trial) {
-        return new PaymentMode(shop.currency().getCurrencyCode(), trial.trial());
+    Supplier<PaymentMode> paymentMode(CurrentSettings settings, Trial trial) {
+        return settings.derive(
+                shop -> new PaymentMode(shop.region().currency().getCurrencyCode(), trial.trial()));
     }
 
     @Bean
-    OrderSettings orderSettings(
+    Supplier<OrderSettings> orderSettings(
+            CurrentSettings settings,
             OrderTimes times,
-            FulfilmentSettings fulfilment,
             PaymentSettings payments,
-            PaymentMode mode,
-            ConsumerLaw law) {
-        return new OrderSettings(times, fulfilment, payments, mode, law.zone());
+            Supplier<PaymentMode> mode) {
+        payments.requireChargeable(settings.get().delivery().cost());
+        return settings.derive(shop ->
+                new OrderSettings(
+                        times,
+                        shop.timesToPay(),
+                        FulfilmentSettings.of(shop),
+                        payments,
+                        mode.get(),
+                        shop.law(),
+                        shop.vat()));
     }
 
     @Bean
@@ -63,10 +73,18 @@ public class OrderApplication {
                             "/api/orders/*/shipment",
                             "/api/orders/*/delivery",
                             "/api/carriers",
-                            "/api/shipments/imports",
+                            "/api/shipments/imports/**",
                             "/api/pickups")
                     .hasRole("CELLAR");
-            requests.requestMatchers(HttpMethod.POST, "/api/orders/*/refunds").hasRole("SUPPORT");
+            requests.requestMatchers(
+                            HttpMethod.POST, "/api/orders/*/refunds", "/api/orders/*/replacements")
+                    .hasRole("SUPPORT");
+            requests.requestMatchers("/api/orders/*/replacements", "/api/orders/*/deadline")
+                    .hasAnyRole("CELLAR", "SUPPORT");
+            requests.requestMatchers(HttpMethod.PUT, "/api/customers/*/unpaid-limit")
+                    .hasRole("ADMIN");
+            requests.requestMatchers(HttpMethod.DELETE, "/api/customers/*/unpaid-limit")
+                    .hasRole("ADMIN");
             requests.requestMatchers(
                             "/api/customers/**", "/api/events/*/reviews", "/api/orders/*/clearance")
                     .hasRole("SUPPORT");
@@ -75,13 +93,17 @@ public class OrderApplication {
                             "/api/payments/differences",
                             "/api/payments/disputes/**",
                             "/api/payments/refunds/**",
-                            "/api/payments/statement")
+                            "/api/payments/statement",
+                            "/api/reports/**")
                     .hasRole("SUPPORT");
             // The provider has no token; it signs its requests.
             requests.requestMatchers("/api/payments/notifications").permitAll();
             // The gateway calls these paths, and sends each customer's token inside the message.
             requests.requestMatchers("/batches/entries", "/live-feed").permitAll();
-            requests.requestMatchers("/api/withdrawals", "/api/withdrawals/*/receipt")
+            requests.requestMatchers(
+                            "/api/withdrawals",
+                            "/api/withdrawals/*/receipt",
+                            "/api/withdrawals/*/refusal")
                     .hasAnyRole("CELLAR", "SUPPORT");
             requests.requestMatchers(
                             "/api/events/*/open",
@@ -89,6 +111,7 @@ public class OrderApplication {
                             "/api/events/*/cancellation",
                             "/api/events/*/pause",
                             "/api/events/*/resume",
+                            "/api/events/*/write-offs",
                             "/api/events/*/wishes/*/grant",
                             "/api/events/*/audit")
                     .hasRole("ADMIN");
@@ -100,6 +123,11 @@ public class OrderApplication {
                     .hasRole("ADMIN");
             requests.requestMatchers(AccessRules.reading("/api/closure")).permitAll();
             requests.requestMatchers("/api/closure").hasRole("ADMIN");
+            requests.requestMatchers("/api/settings/**", "/api/opening/**").hasRole("ADMIN");
+            // The gateway serves these to all visitors.
+            requests.requestMatchers("/shop-texts/**", "/shop-pictures/*").permitAll();
+            // notification-service reads these for its mails.
+            requests.requestMatchers("/lookups/**").permitAll();
             requests.requestMatchers("/api/allocations/me").authenticated();
             requests.requestMatchers("/api/allocations/**", "/api/events/*/allocations/**")
                     .hasRole("ADMIN");

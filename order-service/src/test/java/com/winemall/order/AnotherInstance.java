@@ -1,6 +1,6 @@
 package com.winemall.order;
 
-import com.winemall.starter.secret.LocalMall;
+import com.winemall.settings.LocalMall;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

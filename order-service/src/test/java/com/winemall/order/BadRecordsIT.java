@@ -9,10 +9,12 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.test.BadRecords;
@@ -22,12 +24,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @OrderServiceTest
+@Tag("slow")
 class BadRecordsIT {
 
     private final JdbcClient jdbc;
@@ -54,6 +58,8 @@ class BadRecordsIT {
                         new AllotmentReturned(new CommandId(event + "/return"), event, 1),
                         Topics.USER_EVENTS.name(),
                         new CustomerLeft(new CustomerId(UUID.randomUUID()), 2, Instant.now()),
+                        Topics.PRODUCT_EVENTS.name(),
+                        new PackSizeChanged(new ProductId(UUID.randomUUID()), 1, 6),
                         Topics.ORDER_ENTRIES.name(),
                         new EntryDecided(
                                 event, customer.id(), "SOLD_OUT", null, null, Instant.now()),

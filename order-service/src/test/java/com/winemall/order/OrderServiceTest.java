@@ -2,7 +2,7 @@ package com.winemall.order;
 
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.KnownMembers;
-import com.winemall.starter.secret.LocalMall;
+import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -33,6 +33,7 @@ import org.springframework.test.context.TestPropertySource;
 @Import(OrderServiceTest.StandIns.class)
 @TestPropertySource(
         properties = {
+            "winemall.shop.name=Léon & Fils",
             "winemall.orders.outcome-timeout=1h",
             "winemall.orders.payment-timeout=1s",
             "winemall.orders.unpaid.bottles-max=1000",
@@ -76,6 +77,12 @@ public @interface OrderServiceTest {
         @Primary
         KnownMembers knownMembers() {
             return new KnownMembers();
+        }
+
+        @Bean
+        @Primary
+        KnownSkus knownSkus() {
+            return new KnownSkus();
         }
     }
 }

@@ -46,7 +46,7 @@ public final class Saga implements AutoCloseable {
         long total = subtotal - discount + deliveryCost;
         var due = Instant.now().plus(window).truncatedTo(ChronoUnit.MICROS);
         return new OrderCompleted(
-                order, 3, ANY_CUSTOMER, lines, null, subtotal, discount, total, false, due);
+                order, 3, ANY_CUSTOMER, lines, null, subtotal, discount, total, false, due, null);
     }
 
     public void send(OrderOutcome outcome) {
@@ -55,7 +55,9 @@ public final class Saga implements AutoCloseable {
 
     public void queue(OrderId order, int position) {
         var until = Instant.now().plusSeconds(60);
-        send(new OrderAwaitingStock(order, 2, ANY_CUSTOMER, ALMAVIVA, "Almaviva", position, until));
+        send(
+                new OrderAwaitingStock(
+                        order, 2, ANY_CUSTOMER, ALMAVIVA, "Almaviva", position, until, null));
     }
 
     /// Without a discount and a delivery cost.

@@ -13,6 +13,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -171,7 +172,16 @@ public final class Shop implements AutoCloseable {
     }
 
     public List<String> brokenChecks() {
-        return admin.get("/audit/checks")
+        return brokenChecks("/audit/checks");
+    }
+
+    /// What a regular audit finds.
+    public List<String> brokenChecksSince(Instant since) {
+        return brokenChecks("/audit/checks?since=" + since);
+    }
+
+    private List<String> brokenChecks(String target) {
+        return admin.get(target)
                 .expect(200)
                 .body()
                 .valueStream()

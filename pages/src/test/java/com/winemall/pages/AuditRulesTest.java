@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class AuditRulesTest {
 
     private static final String TEXT = "\\s*((?:\"[^\"]+\"(?:\\s*\\+\\s*)?)*)";
-    private static final Pattern INVARIANT = Pattern.compile("new Invariant\\(" + TEXT);
+    private static final Pattern INVARIANT =
+            Pattern.compile("new (?:Invariant|CopyRule)\\(" + TEXT);
     private static final Pattern RULE = Pattern.compile("new Rule\\(" + TEXT);
 
     /// In a class that makes its `Check` itself.

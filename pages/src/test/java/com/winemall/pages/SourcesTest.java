@@ -29,7 +29,7 @@ class SourcesTest {
     /// Money, law and payment providers of Korea.
     private static final Pattern KOREAN =
             Pattern.compile(
-                    "(?i)korea|\\bKR\\b|\\bwon\\b|kakao|naver|turn 19|if you are a minor"
+                    "(?i)korea|\\bKR\\b|\\bwon\\b|kakao|naver|turn 19|legally a minor"
                             + "|\\d ?원|만 원|대한민국|한국|19세|법정대리인|카카오|네이버");
 
     private static boolean hasPackages;

@@ -1,13 +1,16 @@
 package com.winemall.product;
 
+import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.starter.security.AccessRules;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
+@Import(ColumnChoices.class)
 public class ProductApplication {
 
     public static void main(String[] arguments) {
@@ -24,8 +27,15 @@ public class ProductApplication {
                                 "/api/products/*/corrections",
                                 "/api/replenishments/**")
                         .hasRole("CELLAR")
+                        .requestMatchers("/api/products/imports/**")
+                        .hasRole("ADMIN")
+                        .requestMatchers("/api/products/sku-lookups")
+                        .hasAnyRole("CELLAR", "SUPPORT")
                         // The factory has no token; it signs its requests.
                         .requestMatchers("/api/factory/deliveries")
+                        .permitAll()
+                        // notification-service reads these for its mails.
+                        .requestMatchers("/lookups/**")
                         .permitAll()
                         .requestMatchers(
                                 AccessRules.reading(
@@ -34,7 +44,11 @@ public class ProductApplication {
                                         "/api/products/*/photo/*"))
                         .permitAll()
                         .requestMatchers(
-                                "/api/products", "/api/products/*", "/api/products/*/photo")
+                                "/api/products",
+                                "/api/products/*",
+                                "/api/products/*/photo/**",
+                                "/api/products/*/photos",
+                                "/api/products/terms/**")
                         .hasRole("ADMIN");
     }
 }

@@ -6,13 +6,17 @@ import com.winemall.starter.web.ProblemException;
 public interface ProductProblem {
 
     Problem PRODUCT_NOT_FOUND = new Problem("PRODUCT_NOT_FOUND", 404, "Product not found");
-    Problem UNREADABLE_PHOTO =
-            new Problem("UNREADABLE_PHOTO", 422, "The shop cannot use this photo");
+
     Problem STOCK_HELD = new Problem("STOCK_HELD", 409, "These bottles are held for orders");
 
     Problem PRODUCT_ORDERED =
             new Problem("PRODUCT_ORDERED", 409, "Customers have ordered the product");
     Problem PRODUCT_IN_EVENT = new Problem("PRODUCT_IN_EVENT", 409, "A sale event has the product");
+    Problem PRODUCT_OFFERED_OR_ORDERED =
+            new Problem(
+                    "PRODUCT_OFFERED_OR_ORDERED",
+                    409,
+                    "The vintage and the size of this wine cannot change");
     Problem PRODUCT_AT_FACTORY =
             new Problem(
                     "PRODUCT_AT_FACTORY",
@@ -23,7 +27,14 @@ public interface ProductProblem {
                     "EVENT_NOT_PLANNED",
                     409,
                     "No such sale event is planned or open for this wine");
+    Problem TOO_MANY_PHOTOS = new Problem("TOO_MANY_PHOTOS", 409, "The wine has too many photos");
+    Problem IMPORT_RUNNING =
+            new Problem("IMPORT_RUNNING", 409, "Another import of wines is running");
     Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
+
+    static ProblemException importRunning() {
+        return new ProblemException(IMPORT_RUNNING, "Wait until it has ended, or stop it");
+    }
 
     static ProblemException notFound(Object id) {
         return new ProblemException(PRODUCT_NOT_FOUND, "There is no product with the id " + id);

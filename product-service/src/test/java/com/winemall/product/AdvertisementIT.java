@@ -30,11 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @ServiceTest
+@Tag("slow")
 class AdvertisementIT {
 
     private static final Duration HOLD = Duration.ofMinutes(6);
@@ -71,7 +73,7 @@ class AdvertisementIT {
                         AdSuspensionRequested.class,
                         event -> {
                             assertThat(event.adManagerEmail()).isEqualTo(AD_MANAGER);
-                            assertThat(event.name()).startsWith("Clos de Test");
+                            assertThat(event.name()).startsWith("Domaine Test Clos de Test");
                             assertThat(event.at()).isBeforeOrEqualTo(Instant.now());
                         });
         assertThat(isAdvertised(wine)).isFalse();

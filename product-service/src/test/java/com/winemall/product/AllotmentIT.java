@@ -104,7 +104,11 @@ class AllotmentIT {
         assertThat(answers.await(StockAllotted.class::isInstance))
                 .isEqualTo(
                         new StockAllotted(
-                                allot(event, wine, 8, PRICE, 1).commandId(), event, 8, PRICE));
+                                allot(event, wine, 8, PRICE, 1).commandId(),
+                                event,
+                                8,
+                                PRICE,
+                                wines.title(wine)));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 8, 8, 2));
 
         var order = anOrder();
@@ -187,7 +191,8 @@ class AllotmentIT {
                 List.of(
                         reserveOrQueue(
                                 anOrder(), null, Instant.now().plusSeconds(600), units(wine, 1))));
-        var command = new ReturnAllotment(returnAllotment(event).commandId(), event, transferTo);
+        var command =
+                new ReturnAllotment(returnAllotment(event).commandId(), event, transferTo, null);
 
         var first = handler.handle(List.of(command)).getFirst().message();
         var repeated = handler.handle(List.of(command)).getFirst().message();
@@ -208,7 +213,7 @@ class AllotmentIT {
                 List.of(
                         returnAllotment(transferTo),
                         new ReturnAllotment(
-                                returnAllotment(event).commandId(), event, transferTo)));
+                                returnAllotment(event).commandId(), event, transferTo, null)));
 
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }
@@ -246,7 +251,7 @@ class AllotmentIT {
                 .filteredOn(it -> it.key().equals(event.toString()))
                 .containsOnly(
                         new AllotmentRejected(tooMany.commandId(), event, 11, 10),
-                        new StockAllotted(allot.commandId(), event, 8, PRICE),
+                        new StockAllotted(allot.commandId(), event, 8, PRICE, wines.title(wine)),
                         new AllotmentReturned(returnAllotment(event).commandId(), event, 8));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }

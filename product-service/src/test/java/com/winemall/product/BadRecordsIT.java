@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
@@ -28,6 +29,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @ServiceTest
+@Tag("slow")
 class BadRecordsIT {
 
     private final JdbcClient jdbc;
@@ -65,6 +67,7 @@ class BadRecordsIT {
                                 "CJ",
                                 "1",
                                 Instant.now(),
+                                null,
                                 null,
                                 null),
                         Topics.PRODUCT_COMMANDS.name(),

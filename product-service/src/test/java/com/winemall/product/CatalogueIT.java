@@ -155,14 +155,18 @@ class CatalogueIT {
                 .json(
                         """
                         {"id":"%s","name":"Test","producer":"Domaine Test","type":"RED",
+                         "title":"Domaine Test","titleKo":"Domaine Test",
                          "country":"%s","region":"Bourgogne","grapes":["Merlot"],"vintage":null,
-                         "nonVintage":false,"bottleMl":750,"packSize":1,"lwin":null,"sku":null,
+                         "nonVintage":false,"bottleMl":750,"packSize":1,"lwin":null,"sku":null,"barcode":null,
                          "abv":20,"price":45000,"priceBefore":null,"available":10,"forSale":true,"advertised":false,"waiting":0,
-                         "description":null,"photo":null,
+                         "description":null,"photo":null,"photos":[],
+                         "tastingNote":null,"tastingNoteKo":null,"pairings":[],"scores":[],
                          "nameKo":null,"producerKo":null,"descriptionKo":null,
                          "localized":{
-                           "en":{"country":"%2$s","region":"Burgundy","grapes":["Merlot"]},
-                           "ko":{"country":"%2$s","region":"부르고뉴","grapes":["메를로"]}}}
+                           "en":{"country":"%2$s","region":"Burgundy","grapes":["Merlot"],
+                                 "pairings":[],"critics":[]},
+                           "ko":{"country":"%2$s","region":"부르고뉴","grapes":["메를로"],
+                                 "pairings":[],"critics":[]}}}
                         """
                                 .formatted(wine, country),
                         JsonCompareMode.STRICT);
@@ -194,6 +198,28 @@ class CatalogueIT {
                 .expectStatus()
                 .isNoContent();
         assertThat(photoOf(wine)).isNull();
+    }
+
+    @Test
+    void the_lookup_for_mails_has_the_title_and_the_price_of_a_wine() {
+        var wine = wines.add(Map.of("country", country, "price", 52_000));
+
+        http.get()
+                .uri("/lookups/wines/" + wine)
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .expectBody()
+                .json(
+                        "{\"id\":\"%s\",\"price\":52000,\"packSize\":1,\"forSale\":true}"
+                                .formatted(wine))
+                .jsonPath("$.title.ko")
+                .isNotEmpty();
+        http.get()
+                .uri("/lookups/wines/" + UUID.randomUUID())
+                .exchange()
+                .expectStatus()
+                .isNotFound();
     }
 
     @Test
@@ -239,15 +265,37 @@ class CatalogueIT {
         assertThat(refused.errors())
                 .extracting(Refusal.Wrong::field)
                 .containsExactlyInAnyOrder(
+                        "name", "producer", "type", "country", "price", "initialStock");
+    }
+
+    @Test
+    void alcohol_region_and_grapes_are_optional_and_can_be_removed() {
+        var unknown =
+                """
+                {"abv":null,"region":"","grapes":[],"localized":{"ko":{"region":"","grapes":[]}}}
+                """;
+        var plain =
+                Map.of(
                         "name",
+                        "N",
                         "producer",
+                        "P",
                         "type",
+                        "RED",
                         "country",
-                        "region",
-                        "grapes",
-                        "abv",
+                        country,
                         "price",
-                        "initialStock");
+                        1000,
+                        "initialStock",
+                        1);
+        var described = wines.add(Map.of("country", country));
+        Map<String, Object> removal = new HashMap<>(Map.of("grapes", List.of()));
+        removal.put("abv", null);
+        removal.put("region", null);
+
+        wines.post(plain).expectStatus().isCreated().expectBody().json(unknown);
+        wines.change(described, removal).expectBody().json(unknown);
+        wines.change(described, Map.of("abv", 0)).expectBody().json("{\"abv\":0}");
     }
 
     @Test
@@ -365,6 +413,7 @@ class CatalogueIT {
     @Test
     void a_price_that_was_cut_is_compared_with_the_lowest_of_the_weeks_before() {
         var wine = wines.add(Map.of("country", country, "price", 60_000));
+        laterBy(wine, 2);
 
         assertThat(priceBefore(wine, 70_000)).isNull();
         assertThat(priceBefore(wine, 65_000)).isNull();
@@ -379,6 +428,37 @@ class CatalogueIT {
         assertThat(priceBefore(wine, 39_000)).isNull();
     }
 
+    @Test
+    void a_price_that_was_mistyped_for_a_minute_is_not_advertised_as_a_cut() {
+        var wine = wines.add(Map.of("price", 450_000));
+        assertThat(priceBefore(wine, 45_000)).isNull();
+
+        laterBy(wine, 30);
+        assertThat(priceBefore(wine, 400_000)).isNull();
+        assertThat(priceBefore(wine, 40_000)).as("the real cut").isEqualTo(45_000);
+    }
+
+    @Test
+    void a_price_that_was_never_offered_is_not_advertised_as_a_cut() {
+        var wine = wines.add(Map.of("price", 90_000, "forSale", false));
+        laterBy(wine, 5);
+        wines.change(wine, Map.of("forSale", true)).expectStatus().isOk();
+
+        assertThat(priceBefore(wine, 45_000)).isNull();
+    }
+
+    @Test
+    void the_merchant_can_end_a_cut_from_a_mistake_that_was_noticed_late() {
+        var wine = wines.add(Map.of("price", 450_000));
+        laterBy(wine, 3);
+        assertThat(priceBefore(wine, 45_000)).isEqualTo(450_000);
+
+        wines.change(wine, Map.of("priceBefore", 99_000)).expectStatus().isBadRequest();
+        wines.change(wine, "{\"priceBefore\":null}").expectStatus().isOk();
+
+        assertThat(wines.get(wine).get("priceBefore").isNull()).isTrue();
+    }
+
     private Integer priceBefore(ProductId wine, int price) {
         return wines.change(wine, Map.of("price", price))
                 .expectStatus()
@@ -389,6 +469,10 @@ class CatalogueIT {
     }
 
     private void laterBy(ProductId wine, int days) {
+        jdbc.sql(
+                        "update product set created_at = created_at - make_interval(days => ?) where id = ?")
+                .params(days, wine.value())
+                .update();
         jdbc.sql(
                         """
                         update former_price
@@ -502,7 +586,8 @@ class CatalogueIT {
                         Map.of("price", "cheap"),
                         Map.of("abv", 101),
                         Map.of("type", "PURPLE"),
-                        Map.of("grapes", List.of()),
+                        Map.of("grapes", List.of(" ")),
+                        Map.of("barcode", "12345"),
                         Map.of("initialStock", -1),
                         Map.of("initialStock", 1e9),
                         Map.of("reorderQuantity", 0),

@@ -3,8 +3,10 @@ package com.winemall.product;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -15,6 +17,8 @@ import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.product.ProductCommand;
+import com.winemall.contracts.product.ProductEvent;
+import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.SagaReply;
@@ -111,24 +115,68 @@ class CorrectionIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Almaviva      | 2019 |  750 | 1 | Almaviva 2019",
-                "Almaviva 2019 | 2019 |  750 | 1 | Almaviva 2019",
-                "Krug          |      |  750 | 1 | Krug",
-                "Krug          |      |  375 | 1 | Krug, 375 ml",
-                "Almaviva      | 2019 | 3000 | 1 | Almaviva 2019, 3 L",
-                "Almaviva      | 2019 | 1500 | 6 | Almaviva 2019, 6 × 1.5 L"
+                "Gaja            | Barbaresco      | 2019 |  750 | 1 | Gaja Barbaresco 2019",
+                "Bruno Giacosa   | Barbaresco      | 2019 |  750 | 1 | Bruno Giacosa Barbaresco 2019",
+                "Château Margaux | Château Margaux | 2015 | 3000 | 1 | Château Margaux 2015, 3 L",
+                "Bodegas Muga    | Muga Rosado     | 2022 | 1500 | 6 | Bodegas Muga Rosado 2022, 6 × 1.5 L",
+                "Viña Almaviva   | Almaviva 2019   | 2019 |  750 | 1 | Viña Almaviva 2019",
+                "Mas             | Masseto         | 2019 |  750 | 1 | Mas Masseto 2019",
+                "Krug            | KRUG Rosé       |      |  375 | 1 | KRUG Rosé, 375 ml"
             })
-    void an_order_names_a_wine_with_its_vintage_and_an_unusual_size(
-            String name, Integer vintage, int bottleMl, int packSize, String title) {
-        Map<String, Object> fields = new HashMap<>();
-        fields.putAll(Map.of("name", name, "bottleMl", bottleMl, "packSize", packSize));
-        fields.put("initialStock", 1);
+    void a_wine_is_named_by_producer_name_vintage_and_an_unusual_size(
+            String producer,
+            String name,
+            Integer vintage,
+            int bottleMl,
+            int packSize,
+            String title) {
+        Map<String, Object> fields = new HashMap<>(Map.of("producer", producer, "name", name));
+        fields.putAll(Map.of("bottleMl", bottleMl, "packSize", packSize));
         fields.put("vintage", vintage);
 
-        var order = reserve(wines.add(fields), 1).orderId();
+        assertThat(titleInShopAndOrder(fields)).isEqualTo(new LocalizedText(title, title));
+    }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Gaja            | Barbaresco      | 가야      | 바르바레스코      | 가야 바르바레스코",
+                "Gaja            | Barbaresco      | 가야      | 가야 바르바레스코 | 가야 바르바레스코",
+                "Gaja            | Barbaresco      |           | 바르바레스코      | Gaja 바르바레스코",
+                "Château Margaux | Château Margaux |           | 샤또 마고         | 샤또 마고"
+            })
+    void the_korean_title_has_the_korean_texts_that_were_entered(
+            String producer, String name, String producerKo, String nameKo, String title) {
+        Map<String, Object> fields = new HashMap<>(Map.of("producer", producer, "name", name));
+        fields.put("producerKo", producerKo);
+        fields.put("nameKo", nameKo);
+
+        assertThat(titleInShopAndOrder(fields).ko()).isEqualTo(title);
+    }
+
+    @Test
+    void the_size_of_a_case_is_announced_and_is_in_the_reserved_line() {
+        try (TestTopic<ProductEvent> events = TestTopic.open(Topics.PRODUCT_EVENTS)) {
+            var wine = wines.add(Map.<String, Object>of("packSize", 6));
+            var order = reserve(wine, 1).orderId();
+
+            var reply = (StockReserved) replies.await(it -> it.orderId().equals(order));
+
+            assertThat(reply.lines().getFirst().bottles()).isEqualTo(new Bottles(6));
+            assertThat(
+                            events.await(it ->
+                                    it instanceof PackSizeChanged && it.productId().equals(wine)))
+                    .isEqualTo(new PackSizeChanged(wine, 1, 6));
+        }
+    }
+
+    private LocalizedText titleInShopAndOrder(Map<String, Object> fields) {
+        var wine = wines.add(fields);
+        var order = reserve(wine, 1).orderId();
         var reply = (StockReserved) replies.await(it -> it.orderId().equals(order));
-        assertThat(reply.lines().getFirst().name()).isEqualTo(title);
+        assertThat(reply.lines().getFirst().title()).isEqualTo(wines.title(wine));
+        return wines.title(wine);
     }
 
     @Test
@@ -229,7 +277,7 @@ class CorrectionIT {
 
         var customer = new CustomerId(UUID.randomUUID());
         var now = Instant.now();
-        var shipment = new OrderShipped(shipped, 5, customer, "CJ", "1", now, null, null);
+        var shipment = new OrderShipped(shipped, 5, customer, "CJ", "1", now, null, null, null);
         orders.send(shipment);
         orders.send(new OrderCollected(collected, 6, customer, now));
         await().untilAsserted(() -> assertThat(openOrders(wine)).isEmpty());

@@ -75,6 +75,24 @@ class DeletionIT {
     }
 
     @Test
+    void staff_look_up_the_numbers_of_the_wines_that_still_have_one() {
+        var sku = UUID.randomUUID().toString();
+        var numbered = wines.add(Map.of("sku", sku));
+        var deleted = wines.add(Map.of("sku", sku + "-2"));
+        delete(deleted).expectStatus().isNoContent();
+
+        http.post()
+                .uri("/api/products/sku-lookups")
+                .headers(it ->
+                        it.setBearerAuth(
+                                TestTokens.staff(new CustomerId(UUID.randomUUID()), "SUPPORT")))
+                .body(Map.of("ids", List.of(numbered, deleted, wines.add(1))))
+                .exchange()
+                .expectBody()
+                .json("[{\"id\":\"%s\",\"sku\":\"%s\"}]".formatted(numbered, sku));
+    }
+
+    @Test
     void a_wine_stays_even_if_its_only_order_has_ended() {
         var wine = wines.add(10);
         var order = new OrderId(UUID.randomUUID());

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
+import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.nio.charset.Charset;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
@@ -24,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Wines as a CSV file, there and back.
 @ServiceTest
+@Tag("slow")
 class ProductFileIT {
 
     private static final MediaType CSV = MediaType.parseMediaType("text/csv");
@@ -32,12 +37,14 @@ class ProductFileIT {
 
     private final RestTestClient http;
     private final Wines wines;
+    private final StockCommandHandler handler;
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
 
     /// A producer of its own, so that tests do not see each other's wines.
     private final String producer = "Domaine " + UUID.randomUUID();
 
-    ProductFileIT(@LocalServerPort int port) {
+    ProductFileIT(StockCommandHandler handler, @LocalServerPort int port) {
+        this.handler = handler;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.wines = new Wines(http, admin);
     }
@@ -163,7 +170,7 @@ class ProductFileIT {
                                 NEW_WINES
                                         + good
                                         + "Bad,P,PURPLE,France,R,G,2019,13,1000,1\r\n"
-                                        + "Worse,P,RED,France,R,G,2019,13,\"1,000\",1\r\n"
+                                        + "Worse,P,RED,France,R,G,2019,13,cheap,1\r\n"
                                         + "\"Bad\ntoo\",P,RED,,R,G,2019,13,0,1\r\n",
                                 "")
                         .expectStatus()
@@ -183,7 +190,7 @@ class ProductFileIT {
         var wine = wines.add(Map.of("producer", producer));
         for (var file :
                 List.of(
-                        "id,colour\r\n" + wine + ",red\r\n",
+                        "shelf,height\r\nB4,2\r\n",
                         "id,price\r\n" + UUID.randomUUID() + ",1000\r\n",
                         "id,price\r\n1,1000\r\n",
                         "id,price\r\n" + wine + ",1000\r\n" + wine + ",2000\r\n",
@@ -191,10 +198,26 @@ class ProductFileIT {
                         "id,price\r\n" + wine + ",1000,5\r\n")) {
             upload(file, "").expectStatus().isBadRequest();
         }
-        upload("id,name\r\n" + wine + ",포도주\r\n", "", Charset.forName("EUC-KR"))
-                .expectStatus()
-                .isBadRequest();
+
         assertThat(found()).extracting(Found::price).containsExactly(45_000L);
+    }
+
+    @Test
+    void values_are_read_as_people_write_them_and_other_columns_are_named() {
+        var file =
+                "name;producer;type;country;vintage;abv;bottleMl;price;initialStock;shelf\r\n포도주;%s;레드;France;NV;0,135;75cl;39,000;2병;B4\r\n"
+                        .formatted(producer);
+
+        upload(file, "", Charset.forName("EUC-KR"))
+                .expectStatus()
+                .isOk()
+                .expectBody()
+                .json(
+                        """
+                        {"created":1,"columnsLeftOut":["shelf"],"warnings":[{"row":2,"field":"abv"}]}
+                        """);
+
+        assertThat(found()).containsExactly(new Found(idOf("포도주"), "포도주", null, 750, 39_000, 2));
     }
 
     @Test
@@ -211,6 +234,50 @@ class ProductFileIT {
                 .extracting(Found::price, Found::available)
                 .containsExactly(tuple(1_200L, 6));
         upload(file.replace(",2019,", ",2020,"), "").expectBody().json("{\"created\":1}");
+    }
+
+    @Test
+    void a_file_does_not_turn_one_wine_into_another() {
+        var sku = UUID.randomUUID().toString();
+        var wine = wines.add(Map.of("producer", producer, "vintage", 2016, "sku", sku));
+        var before = wines.get(wine).get("title");
+
+        assertRefusedFor("vintage", "sku,vintage\r\n" + sku + ",2017\r\n");
+        assertRefusedFor("name", "sku,name,producer\r\n" + sku + ",Morgon,Lapierre\r\n");
+        handler.handle(List.of(Asked.earmark(new EventId(UUID.randomUUID()), wine, 6, 1)));
+        assertRefusedFor("packSize", "id,packSize\r\n" + wine + ",6\r\n");
+
+        assertThat(wines.get(wine).get("title")).isEqualTo(before);
+    }
+
+    private void assertRefusedFor(String column, String file) {
+        for (var query : List.of("?dryRun=true", "")) {
+            upload(file, query)
+                    .expectStatus()
+                    .isBadRequest()
+                    .expectBody()
+                    .jsonPath("$.errors[0].field")
+                    .isEqualTo(column);
+        }
+    }
+
+    @Test
+    void a_file_adds_a_wine_off_sale_and_an_empty_cell_leaves_it_so() {
+        upload(
+                        NEW_WINES.strip()
+                                + ",forSale\r\nLater,"
+                                + producer
+                                + ",RED,France,R,G,2019,13,1000,6,false\r\n",
+                        "")
+                .expectStatus()
+                .isOk();
+        var wine = idOf("Later");
+
+        upload("id,price,forSale\r\n" + wine + ",2000,\r\n", "").expectStatus().isOk();
+        assertThat(found()).extracting(Found::available).containsExactly(0);
+
+        upload("id,forSale\r\n" + wine + ",true\r\n", "").expectStatus().isOk();
+        assertThat(found()).extracting(Found::available).containsExactly(6);
     }
 
     @Test

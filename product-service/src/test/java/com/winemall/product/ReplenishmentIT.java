@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Replenishment requests, calls to the factory, and its deliveries.
 @ServiceTest
+@Tag("slow")
 class ReplenishmentIT {
 
     private static final byte[] SECRET = "a secret that is long enough for a test".getBytes(UTF_8);

@@ -76,6 +76,31 @@ class StockIT {
     }
 
     @Test
+    void the_regular_audit_looks_at_the_orders_and_wines_that_have_changed() {
+        var since = Instant.EPOCH;
+        var wine = wines.add(10);
+        var order = anOrder();
+        commands.send(reserve(order, HOLD, units(wine, 4)));
+        replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(order));
+
+        assertThat(audit("changes?since=" + since)).contains(order.toString(), wine.toString());
+        assertThat(audit("changes?since=2999-01-01T00:00:00Z")).doesNotContain(order.toString());
+        assertThat(audit("checks?since=" + since)).contains("true").doesNotContain("false");
+        assertThat(audit("live-holds?ids=" + order)).containsOnlyOnce("orderId");
+    }
+
+    private String audit(String target) {
+        return http.get()
+                .uri("/audit/" + target)
+                .header("Authorization", "Bearer " + admin)
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .returnResult(String.class)
+                .getResponseBody();
+    }
+
+    @Test
     void stock_is_reserved_committed_and_returned() {
         var wine = wines.add(10);
         var order = anOrder();
@@ -90,6 +115,37 @@ class StockIT {
 
         commands.send(new ReturnStock(id(order, "return"), order, List.of(units(wine, 4))));
         replies.await(reply -> reply instanceof StockReturned it && it.orderId().equals(order));
+        assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 10, 0));
+    }
+
+    @Test
+    void after_a_rewind_stock_is_released_but_not_reserved() {
+        var wine = wines.add(10);
+        var earlier = anOrder();
+        var later = anOrder();
+        commands.send(reserve(earlier, HOLD, units(wine, 4)));
+        replies.await(reply -> reply.orderId().equals(earlier));
+
+        jdbc.sql("delete from database_mark").update();
+        try {
+            // Commands of one order keep their order, so the answer to the second shows that the
+            // first was read.
+            commands.send(reserve(later, HOLD, units(wine, 1)));
+            commands.send(new ReleaseStock(id(later, "release"), later, List.of(units(wine, 1))));
+            commands.send(
+                    new ReleaseStock(id(earlier, "release"), earlier, List.of(units(wine, 4))));
+            replies.await(
+                    2,
+                    reply ->
+                            reply instanceof StockReleased
+                                    && List.of(earlier, later).contains(reply.orderId()));
+        } finally {
+            jdbc.sql("delete from database_rewind").update();
+        }
+
+        assertThat(replies.messages())
+                .filteredOn(reply -> reply.orderId().equals(later))
+                .hasSize(1);
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 10, 0));
     }
 
@@ -228,7 +284,7 @@ class StockIT {
                         StockReplenished.class,
                         event -> {
                             assertThat(event.available()).isEqualTo(3);
-                            assertThat(event.name()).startsWith("Clos de Test");
+                            assertThat(event.name()).startsWith("Domaine Test Clos de Test");
                         });
         assertThat(events.messages().stream().filter(event -> isOf(wine, event)))
                 .extracting(ProductEvent::version)

@@ -1,6 +1,7 @@
 package com.winemall.product;
 
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.util.UUID;
 import javax.imageio.ImageIO;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.client.RestTestClient;
+import tools.jackson.databind.JsonNode;
 
 /// Creates and changes wines over HTTP.
 final class Wines {
@@ -110,6 +112,21 @@ final class Wines {
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(receipt)
                 .exchange();
+    }
+
+    JsonNode get(ProductId wine) {
+        return http.get()
+                .uri("/api/products/{id}", wine)
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .returnResult(JsonNode.class)
+                .getResponseBody();
+    }
+
+    LocalizedText title(ProductId wine) {
+        var shown = get(wine);
+        return new LocalizedText(shown.get("titleKo").asString(), shown.get("title").asString());
     }
 
     Stock stock(ProductId wine) {

@@ -25,7 +25,9 @@ class SaleSimulation {
                 "WISH PAID",
                 "WISH ENDED",
                 "EventCalledOff",
-                "deleted");
+                "deleted",
+                "written off",
+                "given back");
     }
 
     @Test
@@ -43,7 +45,9 @@ class SaleSimulation {
                 "AllocationWithdrawn",
                 "WishNotGranted",
                 "EventCalledOff",
-                "deleted");
+                "deleted",
+                "written off",
+                "given back");
     }
 
     private static void simulate(SaleKind kind, String... expected) {

@@ -40,8 +40,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /// One simulated release or allocation with one seed. Customers enter, wish, pay, cancel or sleep.
-/// The merchant changes, closes, cancels or deletes the sale, and strangers order the same wine,
-/// during all kinds of failures.
+/// The merchant changes, shrinks, closes, cancels or deletes the sale, and strangers order the same
+/// wine, during all kinds of failures.
 final class SaleWorld {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
@@ -59,6 +59,9 @@ final class SaleWorld {
     private final SimulatedSale sale;
     private SaleStatus before = SaleStatus.SCHEDULED;
     private int strangers;
+
+    /// The units that the merchant was told are written off.
+    private int broken;
 
     SaleWorld(SaleKind kind, long seed, boolean traced) {
         random = new Random(seed);
@@ -82,7 +85,8 @@ final class SaleWorld {
                         null,
                         List.of(),
                         null,
-                        Safeguards.NONE);
+                        Safeguards.NONE,
+                        null);
         var leftover =
                 kind == SaleKind.RELEASE || random.nextBoolean()
                         ? Leftover.FOR_SALE
@@ -129,6 +133,12 @@ final class SaleWorld {
         if (sale.current().deletedAt() != null) {
             happened.add("deleted");
         }
+        if (broken > 0) {
+            happened.add("written off");
+        }
+        if (sale.current().shrinkage().givenBack() > 0) {
+            happened.add("given back");
+        }
         sale.notices().forEach(notice -> happened.add(notice.getClass().getSimpleName()));
         return happened;
     }
@@ -164,11 +174,12 @@ final class SaleWorld {
     private Following somebodyActs() {
         var customer = customer(random.nextInt(CUSTOMERS));
         int quantity = 1 + random.nextInt(3);
-        return switch (random.nextInt(20)) {
+        return switch (random.nextInt(21)) {
             case 0 -> sale.change(this::askForMore);
             case 1 -> stock.receive(quantity);
             case 2 -> aStrangerOrders(quantity);
             case 3 -> cancelAnOrder();
+            case 4 -> sale.change(it -> shrink(it, quantity));
             default ->
                     sale.current().isRelease()
                             ? inARelease(customer, quantity)
@@ -223,7 +234,18 @@ final class SaleWorld {
                         null,
                         List.of(),
                         null,
-                        Safeguards.NONE));
+                        Safeguards.NONE,
+                        null));
+    }
+
+    /// Bottles break, or the merchant wants them for the shelf.
+    private void shrink(LockedSale locked, int units) {
+        var plan = locked.current().plan();
+        if (random.nextBoolean()) {
+            broken += locked.writeOff(units, "Dropped").isEmpty() ? units : 0;
+        } else if (plan.quantity() > units) {
+            locked.replan(plan.withQuantity(plan.quantity() - units));
+        }
     }
 
     /// A customer without an order gets the share, whatever the others have done.
@@ -284,6 +306,9 @@ final class SaleWorld {
 
     private void nothingIsPromisedTwice() {
         var current = sale.current();
+        require(
+                stock.gone() + stock.held() >= broken + stock.withOrders(),
+                "a broken unit is for sale");
 
         int promised = 0;
         boolean isWishOpen = false;
@@ -342,7 +367,9 @@ final class SaleWorld {
                         .mapToInt(Order::units)
                         .sum();
         require(stock.held() == 0, stock.held() + " units are still held");
-        require(stock.gone() == sold, stock.gone() + " units are gone, " + sold + " sold");
+        require(
+                stock.gone() == sold + broken,
+                stock.gone() + " units are gone, " + sold + " sold, " + broken + " broken");
     }
 
     private void aCancellationLeavesNothing() {

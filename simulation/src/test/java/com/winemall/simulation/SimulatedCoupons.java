@@ -12,33 +12,45 @@ import com.winemall.coupon.redemption.Redemption;
 import com.winemall.coupon.redemption.RedemptionBatch;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
-/// The tables of coupon-service for one coupon, around the real [RedemptionBatch].
+/// The tables of coupon-service, around the real [RedemptionBatch].
 final class SimulatedCoupons implements SimulatedService {
 
     static final Code CODE = new Code("0123456789ABCDEF");
     static final CustomerId OWNER = new CustomerId(new UUID(2, 0));
 
     private final Network network;
-    private final AssignedCoupon coupon;
+    private final List<AssignedCoupon> coupons = new ArrayList<>();
     private final Map<OrderId, Redemption> redemptions = new LinkedHashMap<>();
     private SimulatedService orchestrator;
 
+    SimulatedCoupons(Network network) {
+        this.network = network;
+    }
+
+    /// Begins with the coupon [#CODE].
+    ///
     /// @param discount in won
     SimulatedCoupons(Network network, long discount, Instant validUntil) {
-        this.network = network;
-        this.coupon =
+        this(network);
+        add(
                 new AssignedCoupon(
                         CODE,
                         OWNER,
                         new CouponTerms(
                                 new Discount(Discount.Kind.AMOUNT, discount, null),
                                 0,
-                                new CouponTerms.Validity(null, validUntil)));
+                                new CouponTerms.Validity(null, validUntil))));
+    }
+
+    void add(AssignedCoupon coupon) {
+        coupons.add(coupon);
     }
 
     void answersTo(SimulatedService saga) {
@@ -52,11 +64,16 @@ final class SimulatedCoupons implements SimulatedService {
 
     @Override
     public Following handle(Message message) {
-        var batch = new RedemptionBatch(network.now(), List.of(coupon), redemptions.values());
+        var batch = new RedemptionBatch(network.now(), coupons, redemptions.values());
         var reply = batch.handle((CouponCommand) message);
         batch.changed().forEach(it -> redemptions.put(it.orderId(), it));
-        if (redemptions.keySet().stream().filter(this::isUsedBy).count() > 1) {
-            throw new Violation("two orders use the coupon");
+        var used =
+                redemptions.values().stream()
+                        .filter(it -> isUsedBy(it.orderId()))
+                        .map(Redemption::code)
+                        .toList();
+        if (Set.copyOf(used).size() < used.size()) {
+            throw new Violation("two orders use one coupon");
         }
         return Following.nothing().then(orchestrator, reply);
     }

@@ -5,11 +5,14 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderDispute;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderState;
+import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.PaymentProvider.Answer;
@@ -20,6 +23,7 @@ import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.ReductionId;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundSteps;
+import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Duration;
@@ -36,6 +40,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -49,14 +54,18 @@ final class SimulatedOrders implements SimulatedService {
     private final SimulatedProvider provider;
     private final Consumer<Order> observer;
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
+    private final Map<OrderId, Integer> unitsOrdered = new HashMap<>();
     private final Map<OrderId, Payment> payments = new LinkedHashMap<>();
     private final Map<OrderId, PaymentExtension> extensions = new LinkedHashMap<>();
     private final Map<ReductionId, Reduction> reductions = new LinkedHashMap<>();
     private final Map<UUID, Refund> refunds = new LinkedHashMap<>();
+    private final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
+    private final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
 
     /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
     private final Map<Object, Instant> leases = new HashMap<>();
 
+    private Supplier<ClosedDays> calendar = () -> ClosedDays.NONE;
     private SimulatedService orchestrator;
     private SimulatedService stock;
     private int ids;
@@ -80,6 +89,14 @@ final class SimulatedOrders implements SimulatedService {
         stock = productService;
     }
 
+    void follows(Supplier<ClosedDays> holidays) {
+        calendar = holidays;
+    }
+
+    ClosedDays closedDays() {
+        return calendar.get();
+    }
+
     @Override
     public String name() {
         return "order-service";
@@ -91,6 +108,12 @@ final class SimulatedOrders implements SimulatedService {
 
     Following change(OrderId id, Consumer<LockedOrder> rule) {
         return transaction(List.of(orders.get(id)), batch -> rule.accept(batch.get(id)));
+    }
+
+    Following addToBox(OrderId id, OrderId first) {
+        return transaction(
+                List.of(orders.get(id), orders.get(first)),
+                batch -> batch.get(id).box().addTo(batch.get(first).order()));
     }
 
     @Override
@@ -133,6 +156,13 @@ final class SimulatedOrders implements SimulatedService {
                 });
     }
 
+    /// As `Refunds.lookNow`.
+    void lookAtRefundsOf(OrderId id) {
+        refundsOf(id).stream()
+                .filter(it -> it.dueAt() != null)
+                .forEach(it -> leases.put(it.id(), now()));
+    }
+
     Following tick() {
         var now = now();
         List<Order> due = new ArrayList<>();
@@ -144,6 +174,23 @@ final class SimulatedOrders implements SimulatedService {
         return due.isEmpty()
                 ? Following.nothing()
                 : transaction(due, batch -> batch.all().forEach(LockedOrder::handleDue));
+    }
+
+    /// As `OrderHolidayTimer`.
+    Following tickHoliday() {
+        var until = closedDays().lastEnd();
+        var running =
+                orders.values().stream()
+                        .filter(it ->
+                                it.dueAt() != null
+                                        && it.deadlineCountsFrom() != null
+                                        && it.deadlineCountsFrom().isBefore(until))
+                        .toList();
+        return running.isEmpty()
+                ? Following.nothing()
+                : transaction(
+                        running,
+                        batch -> batch.all().forEach(it -> it.deadlines().skipClosedDays()));
     }
 
     Following tickReductions() {
@@ -211,12 +258,14 @@ final class SimulatedOrders implements SimulatedService {
 
     private void call(Refund refund) {
         var payment = payments.get(refund.orderId());
+        var ofOrder = refundsOf(refund.orderId());
+        boolean isInDoubt = orders.get(refund.orderId()).isInDoubt();
         BlockingCalls.run(
                 provider,
                 calls -> {
                     var answer =
                             new RefundSteps(calls, settings.mode(), (_, reported) -> reported)
-                                    .next(refund, payment);
+                                    .next(refund, payment, ofOrder, isInDoubt);
                     network.act(() ->
                             change(refund.orderId(), it -> it.refunds().answered(refund, answer)));
                 });
@@ -230,7 +279,22 @@ final class SimulatedOrders implements SimulatedService {
                         _ -> extensions.values(),
                         _ -> reductions.values(),
                         _ -> refunds.values(),
-                        _ -> List.of());
+                        _ -> disputes.values(),
+                        _ -> withdrawals.values(),
+                        boxes ->
+                                orders.values().stream()
+                                        .filter(it ->
+                                                it.boxId() != null && boxes.contains(it.boxId()))
+                                        .map(SimulatedOrders::reread)
+                                        .toList(),
+                        first ->
+                                orders.values().stream()
+                                        .filter(it ->
+                                                it.replaces() != null
+                                                        && first.contains(it.replaces()))
+                                        .toList(),
+                        wanted -> wanted.stream().map(orders::get).toList(),
+                        this::closedDays);
         var batch =
                 new OrderBatch(
                         now(),
@@ -239,6 +303,7 @@ final class SimulatedOrders implements SimulatedService {
                         locked.stream().map(SimulatedOrders::reread).toList(),
                         sources);
         rules.accept(batch);
+        batch.placedOrders().forEach(order -> unitsOrdered.put(order.id(), order.units()));
         batch.placedOrders().forEach(this::store);
         batch.changedOrders().forEach(this::store);
         for (var payment : batch.changedPayments()) {
@@ -252,6 +317,8 @@ final class SimulatedOrders implements SimulatedService {
         batch.changedExtensions().forEach(it -> extensions.put(it.orderId(), it));
         batch.changedReductions().forEach(it -> reductions.put(it.id(), it));
 
+        batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
+        batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
         var following = Following.nothing();
         batch.events().forEach(event -> following.throughOutbox(orchestrator, event));
         batch.commands().forEach(command -> following.throughOutbox(stock, command));
@@ -289,8 +356,21 @@ final class SimulatedOrders implements SimulatedService {
         return payments.get(id);
     }
 
-    long refundsOf(OrderId id) {
-        return refunds.values().stream().filter(it -> it.orderId().equals(id)).count();
+    List<Refund> refundsOf(OrderId id) {
+        return refunds.values().stream().filter(it -> it.orderId().equals(id)).toList();
+    }
+
+    List<Withdrawal> withdrawalsOf(OrderId id) {
+        return withdrawals.values().stream().filter(it -> it.orderId().equals(id)).toList();
+    }
+
+    /// Returns the units with which the order was placed.
+    int unitsOrdered(Order order) {
+        return unitsOrdered.get(order.id());
+    }
+
+    OrderTimes times() {
+        return settings.times();
     }
 
     /// Converts a time of order-service's clock.

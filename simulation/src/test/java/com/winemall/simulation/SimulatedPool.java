@@ -52,15 +52,19 @@ final class SimulatedPool implements ReleasePools {
         if (!notStored.isEmpty()) {
             var customer = notStored.keySet().iterator().next();
             var release = sale.current();
-            var line =
-                    LineItem.ordered(release.plan().productId(), notStored.remove(customer), null);
+            int units = notStored.remove(customer);
+            if (sale.unitsInOrders() + units > quantity) {
+                // The pool has shrunk meanwhile, so PostgreSQL refuses the admission.
+                return Following.nothing();
+            }
+            var line = LineItem.ordered(release.plan().productId(), units, null);
             return orders.place(
                     Order.ofSale(
                             new OrderId(new UUID(7, ++ids)),
                             customer,
                             line,
                             release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL),
-                            World.ORDER_TIMES,
+                            orders.times(),
                             orders.now()));
         }
         if (isClosed() && !isSettled) {
@@ -94,6 +98,20 @@ final class SimulatedPool implements ReleasePools {
     @Override
     public void grow(EventId release, int moreUnits) {
         quantity += moreUnits;
+    }
+
+    @Override
+    public boolean shrink(EventId release, int fewerUnits) {
+        if (isClosed() || taken(release) > quantity - fewerUnits) {
+            return false;
+        }
+        quantity -= fewerUnits;
+        return true;
+    }
+
+    @Override
+    public int taken(EventId release) {
+        return sale.unitsInOrders();
     }
 
     @Override

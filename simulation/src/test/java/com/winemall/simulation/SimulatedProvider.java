@@ -11,6 +11,7 @@ import com.winemall.order.orders.core.PaymentProvider.CaptureRefused;
 import com.winemall.order.orders.core.PaymentProvider.Captured;
 import com.winemall.order.orders.core.PaymentProvider.Charged;
 import com.winemall.order.orders.core.PaymentProvider.Declined;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.Found;
 import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentProvider.Money;
@@ -206,7 +207,7 @@ final class SimulatedProvider {
                         it.refunded,
                         WON,
                         Map.copyOf(it.refunds),
-                        List.of());
+                        it.dispute == null ? List.of() : List.of(it.dispute));
     }
 
     /// The provider's window takes money without waiting for our confirmation.
@@ -240,6 +241,10 @@ final class SimulatedProvider {
         long captured;
         long refunded;
         boolean wasVoided;
+
+        /// Null unless the customer has disputed the payment.
+        Dispute dispute;
+
         private final Map<String, RefundAnswer> refunds = new HashMap<>();
         private long amount;
         private int attempt;

@@ -126,11 +126,13 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
     private SaleContext context() {
         return new SaleContext(
                 orders.now(),
-                () -> new UUID(4, ++ids),
+                () -> new UUID(sale.isRelease() ? 4 : 8, ++ids),
                 TIMES,
-                World.ORDER_TIMES,
+                orders.times(),
                 pool,
-                wanted -> wanted.stream().collect(Collectors.toMap(Order::id, Order::units)));
+                wanted -> wanted.stream().collect(Collectors.toMap(Order::id, Order::units)),
+                _ -> 1,
+                orders.closedDays());
     }
 
     private Following store(SaleEffects effects) {
@@ -249,16 +251,24 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
     int unitsInOrders() {
         return orders().stream()
                 .filter(it -> state(it) != Draw.State.ENDED)
-                .mapToInt(Order::units)
+                .mapToInt(this::unitsOf)
                 .sum();
     }
 
+    /// Returns the units that the sale counts for an order. An admission is never given back in
+    /// part.
+    private int unitsOf(Order order) {
+        return state(order) == Draw.State.WRITTEN_OFF && order.origin() != OrderOrigin.ADMISSION
+                ? order.lines().getFirst().writtenOff()
+                : orders.unitsOrdered(order);
+    }
+
     static Draw.State state(Order order) {
-        return Draw.State.of(order.status(), order.dueAt() != null);
+        return Draw.State.of(order.status(), order.dueAt() != null, order.hasWrittenOff());
     }
 
     List<Order> orders() {
-        return orders.all().stream().filter(it -> it.eventId() != null).toList();
+        return orders.all().stream().filter(it -> sale.id().equals(it.eventId())).toList();
     }
 
     List<Draw> draws() {
@@ -269,7 +279,7 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
                                 it.action(),
                                 it.customerId(),
                                 it.orderId(),
-                                it.quantity(),
+                                unitsOf(orders.get(it.orderId())),
                                 it.requestKey(),
                                 state(orders.get(it.orderId()))))
                 .toList();

@@ -2,6 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,33 +30,47 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/// The tables of product-service for one wine and one sale event, around the real [StockBatch].
+/// The tables of product-service, around the real [StockBatch].
 final class SimulatedStock implements SimulatedService {
 
     static final long PRICE = 10_000;
+
     static final ProductId WINE = new ProductId(new UUID(0, 1));
     static final EventId EVENT = new EventId(new UUID(0, 2));
 
     private final Network network;
     private final Duration skew;
-    private final Map<OrderId, Hold> holds = new LinkedHashMap<>();
+    private final Map<HoldKey, Hold> holds = new LinkedHashMap<>();
     private final Map<EventId, Allotment> allotments = new LinkedHashMap<>();
     private final Map<EventId, Earmark> earmarks = new LinkedHashMap<>();
     private final List<Allotment> refusals = new ArrayList<>();
-    private Stock stock = new Stock(WINE, "Wine", PRICE, 0, 0, 0, 0, true, 0, 0, null);
+    private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
+    private final Map<ProductId, Integer> received = new HashMap<>();
     private SimulatedService orchestrator;
     private SimulatedService orders;
-    private int received;
 
-    /// @param allotted units that only orders of the event get
-    SimulatedStock(Network network, Duration skew, int units, int allotted) {
+    SimulatedStock(Network network, Duration skew) {
         this.network = network;
         this.skew = skew;
-        receive(units);
+    }
+
+    /// Begins with units of [#WINE].
+    ///
+    /// @param allotted units that only orders of [#EVENT] get
+    SimulatedStock(Network network, Duration skew, int units, int allotted) {
+        this(network, skew);
+        add(WINE, "Wine", PRICE, units);
         if (allotted > 0) {
             var allot = new AllotStock(new CommandId("allot"), EVENT, WINE, allotted, null);
             transaction((batch, _) -> batch.handle(allot));
         }
+    }
+
+    void add(ProductId wine, String name, long price, int units) {
+        stocks.put(
+                wine,
+                new Stock(wine, LocalizedText.of(name, null), price, 0, 0, 0, 0, true, 0, 0, null));
+        receive(wine, units);
     }
 
     void answersTo(SimulatedService saga, SimulatedService orderService) {
@@ -80,8 +96,12 @@ final class SimulatedStock implements SimulatedService {
     }
 
     Following receive(int units) {
-        received += units;
-        return transaction((batch, _) -> batch.receive(WINE, units, "delivery " + received));
+        return receive(WINE, units);
+    }
+
+    private Following receive(ProductId wine, int units) {
+        int all = received.merge(wine, units, Integer::sum);
+        return transaction((batch, _) -> batch.receive(wine, units, "delivery " + all));
     }
 
     /// Loading a batch ends holds and waits that have expired.
@@ -104,15 +124,19 @@ final class SimulatedStock implements SimulatedService {
         var following = Following.nothing();
         var batch = load();
         work.accept(batch, following);
-        batch.changedStocks().forEach(changed -> stock = changed);
-        batch.changedHolds().forEach(hold -> holds.put(hold.orderId(), hold));
+        batch.changedStocks().forEach(stock -> stocks.put(stock.productId(), stock));
+        batch.changedHolds().forEach(this::store);
         batch.changedAllotments().forEach(this::store);
         batch.changedEarmarks().forEach(earmark -> earmarks.put(earmark.eventId(), earmark));
         batch.endedEarmarks().forEach(earmarks::remove);
         batch.earmarked().forEach(reply -> following.throughOutbox(orders, reply));
         batch.announcements().forEach(reply -> following.throughOutbox(orchestrator, reply));
-        checkCounters();
+        stocks.values().forEach(this::checkCounters);
         return following;
+    }
+
+    private void store(Hold hold) {
+        holds.put(new HoldKey(hold.orderId(), hold.productId()), hold);
     }
 
     private void store(Allotment allotment) {
@@ -131,12 +155,22 @@ final class SimulatedStock implements SimulatedService {
                         .filter(hold -> hasExpired(hold, now))
                         .map(SimulatedStock::expired)
                         .toList();
-        expired.forEach(hold -> holds.put(hold.orderId(), hold));
+        expired.forEach(this::store);
+        return new StockBatch(
+                now,
+                stocks.values().stream().map(this::load).toList(),
+                Stream.concat(allotments.values().stream(), refusals.stream()).toList(),
+                earmarks.values(),
+                holds.values(),
+                expired);
+    }
+
+    private Stock load(Stock stock) {
         var loaded =
                 new Stock(
-                        WINE,
-                        "Wine",
-                        PRICE,
+                        stock.productId(),
+                        stock.title(),
+                        stock.price(),
                         stock.onHand(),
                         stock.held(),
                         stock.waiting(),
@@ -145,20 +179,17 @@ final class SimulatedStock implements SimulatedService {
                         stock.lastSequence(),
                         stock.version(),
                         null);
-        loaded.loadQueue(
-                holds.values().stream()
-                        .filter(hold -> hold.state() instanceof State.Waiting)
-                        .sorted(
-                                Comparator.comparing(
-                                        hold -> ((State.Waiting) hold.state()).sequence()))
-                        .toList());
-        return new StockBatch(
-                now,
-                List.of(loaded),
-                Stream.concat(allotments.values().stream(), refusals.stream()).toList(),
-                earmarks.values(),
-                holds.values(),
-                expired);
+        if (stock.waiting() > 0) {
+            loaded.loadQueue(
+                    holds.values().stream()
+                            .filter(hold -> hold.productId().equals(stock.productId()))
+                            .filter(hold -> hold.state() instanceof State.Waiting)
+                            .sorted(
+                                    Comparator.comparing(
+                                            hold -> ((State.Waiting) hold.state()).sequence()))
+                            .toList());
+        }
+        return loaded;
     }
 
     private static boolean hasExpired(Hold hold, Instant now) {
@@ -168,59 +199,83 @@ final class SimulatedStock implements SimulatedService {
     private static Hold expired(Hold it) {
         return new Hold(
                 it.orderId(),
-                WINE,
+                it.productId(),
                 it.commandId(),
                 it.customerId(),
                 it.eventId(),
                 it.quantity(),
-                it.name(),
+                it.title(),
                 it.unitPrice(),
                 it.fromQueue(),
                 new State.Expired(((State.Held) it.state()).expiresAt()));
     }
 
-    private void checkCounters() {
-        int byOrders =
-                holds.values().stream()
-                        .filter(hold -> hold.state() instanceof State.Held)
-                        .mapToInt(Hold::quantity)
-                        .sum();
-        int byEvent =
-                allotments.containsKey(EVENT)
-                                && allotments.get(EVENT).state()
-                                        instanceof Allotment.State.Open(_, int rest)
-                        ? rest
-                        : 0;
-        int earmarked = earmarks.values().stream().mapToInt(Earmark::units).sum();
-        if (stock.held() != byOrders + byEvent + earmarked
-                || byEvent < 0
-                || stock.held() > stock.onHand()) {
+    private void checkCounters(Stock stock) {
+        var wine = stock.productId();
+        int byOrders = 0;
+        for (var hold : holds.values()) {
+            if (hold.state() instanceof State.Held && hold.productId().equals(wine)) {
+                byOrders += hold.quantity();
+            }
+        }
+        int bySales = 0;
+        for (var allotment : allotments.values()) {
+            if (allotment.state() instanceof Allotment.State.Open(var units, int rest)
+                    && units.productId().equals(wine)) {
+                if (rest < 0) {
+                    throw new Violation("more was drawn than allotted: " + allotment);
+                }
+                bySales += rest;
+            }
+        }
+        for (var earmark : earmarks.values()) {
+            bySales += earmark.productId().equals(wine) ? earmark.units() : 0;
+        }
+        if (stock.held() != byOrders + bySales || stock.held() > stock.onHand()) {
             throw new Violation(
-                    "stock is off: on hand %d, held %d, by orders %d, by the event %d"
-                            .formatted(
-                                    stock.onHand(), stock.held(), byOrders, byEvent + earmarked));
+                    "stock is off: on hand %d, held %d, by orders %d, by sales %d"
+                            .formatted(stock.onHand(), stock.held(), byOrders, bySales));
         }
     }
 
     /// Null if no command about the order has arrived.
     State stateOf(OrderId order) {
-        return holds.containsKey(order) ? holds.get(order).state() : null;
+        var hold = holdOf(order);
+        return hold == null ? null : hold.state();
     }
 
     Hold holdOf(OrderId order) {
-        return holds.get(order);
+        return holds.get(new HoldKey(order, WINE));
+    }
+
+    /// The units that orders hold or have bought.
+    int withOrders() {
+        return holds.values().stream()
+                .mapToInt(hold ->
+                        switch (hold.state()) {
+                            case State.Held _ -> hold.quantity();
+                            case State.Committed sold -> hold.quantity() - sold.givenBack();
+                            default -> 0;
+                        })
+                .sum();
     }
 
     int held() {
-        return stock.held();
+        return stocks.get(WINE).held();
+    }
+
+    int gone() {
+        return gone(WINE);
     }
 
     /// Units that were received and have left.
-    int gone() {
-        return received - stock.onHand();
+    int gone(ProductId wine) {
+        return received.get(wine) - stocks.get(wine).onHand();
     }
 
     private Instant now() {
         return network.now().plus(skew);
     }
+
+    private record HoldKey(OrderId order, ProductId wine) {}
 }

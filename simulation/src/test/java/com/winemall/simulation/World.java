@@ -33,6 +33,9 @@ import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.Store;
 import com.winemall.order.orders.core.StoreId;
 import com.winemall.product.stock.Hold.State;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.TimesToPay;
+import com.winemall.settings.Vat;
 import com.winemall.simulation.SimulatedProvider.Card;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Duration;
@@ -72,13 +75,7 @@ final class World {
                     Duration.ofSeconds(60));
 
     static final OrderTimes ORDER_TIMES =
-            new OrderTimes(
-                    PAYMENT_WINDOW,
-                    PAYMENT_WINDOW.multipliedBy(2),
-                    WAIT_MAX,
-                    Duration.ofSeconds(30),
-                    Duration.ofSeconds(60),
-                    Duration.ZERO);
+            new OrderTimes(WAIT_MAX, Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ZERO);
     private static final List<Card> CARDS =
             List.of(
                     Card.OK,
@@ -93,9 +90,9 @@ final class World {
     private static final long DELIVERY_COST = 3_000;
     private static final long DELIVERY_FREE_FROM = 3 * PRICE;
     private static final LocalizedText SEOUL = new LocalizedText("서울", "Seoul");
-    private static final Store STORE =
+    static final Store STORE =
             new Store(new StoreId(new UUID(0, 3)), SEOUL, SEOUL, SEOUL, "104-81-00000");
-    private static final Fulfilment TO_ADDRESS =
+    static final Fulfilment TO_ADDRESS =
             Fulfilment.delivery(new Fulfilment.Address("Kim", "010", "04524", "Seoul", null, "KR"));
     private static final Order.Cancellation BY_CUSTOMER =
             new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
@@ -103,6 +100,7 @@ final class World {
     static final OrderSettings SETTINGS =
             new OrderSettings(
                     ORDER_TIMES,
+                    new TimesToPay(PAYMENT_WINDOW, PAYMENT_WINDOW.multipliedBy(2)),
                     new FulfilmentSettings(
                             true,
                             true,
@@ -117,7 +115,8 @@ final class World {
                             CHARGE_MIN,
                             Duration.ofSeconds(10)),
                     SimulatedProvider.WON,
-                    ZoneOffset.UTC);
+                    new ConsumerLaw("KR", ZoneOffset.UTC, 7),
+                    new Vat(null));
 
     private final Random random;
     private final ReceivedOutcomes told = new ReceivedOutcomes();
@@ -287,6 +286,7 @@ final class World {
                         it.reductions()
                                 .refund(new ReduceOrder(oneBottle, null, "broken", null, false)));
         perhaps(20, 70, id, it -> it.extension().request());
+        perhaps(20, 200, id, it -> it.fulfilment().pack());
         perhaps(25, 200, id, it -> it.fulfilment().ship(new Order.Shipment("Vine Post", "1")));
         perhaps(40, 300, id, it -> it.fulfilment().deliver());
         perhaps(10, 200, id, it -> it.fulfilment().holdForReview());
@@ -419,7 +419,7 @@ final class World {
             }
             gone += order.lines().getFirst().writtenOff();
             require(
-                    told.timesRefunded(id) == orders.refundsOf(id),
+                    told.timesRefunded(id) == orders.refundsOf(id).size(),
                     id,
                     "was told so often it is refunded: " + told.timesRefunded(id));
         }
@@ -468,14 +468,14 @@ final class World {
     }
 
     /// Each bottle costs its share of the wines' price, give or take a won. The delivery costs the
-    /// same as long as a bottle is left.
+    /// same as long as a bottle is left, and a free one may be charged after a cancellation.
     private boolean isFairPrice(Order order, long paid, boolean hasCoupon) {
         long units = orderedUnits.get(order.id());
         boolean isSentFree =
                 order.fulfilment() == null
                         || PRICE * units >= DELIVERY_FREE_FROM
                         || order.units() == 0;
-        long forWine = paid - (isSentFree ? 0 : DELIVERY_COST);
+        long forWine = paid - (isSentFree ? order.bill().deliveryCost() : DELIVERY_COST);
         long forAll = Math.max(PRICE * units - (hasCoupon ? couponValue : 0), 0);
         return Math.abs(forWine * units - forAll * order.units()) <= units * units;
     }

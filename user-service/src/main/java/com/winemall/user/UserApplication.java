@@ -1,12 +1,14 @@
 package com.winemall.user;
 
 import com.winemall.settings.ShopUrl;
+import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.starter.security.AccessRules;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.oauth2.server.resource.web.BearerTokenResolver;
 import org.springframework.security.oauth2.server.resource.web.DefaultBearerTokenResolver;
@@ -17,6 +19,7 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
 @SpringBootApplication
 @ConfigurationPropertiesScan
 @EnableConfigurationProperties(ShopUrl.class)
+@Import(ColumnChoices.class)
 public class UserApplication {
 
     private static final PathPatternRequestMatcher.Builder PATH =
@@ -26,6 +29,7 @@ public class UserApplication {
                     PATH.matcher(HttpMethod.POST, "/api/users"),
                     PATH.matcher(HttpMethod.POST, "/api/users/confirmations"),
                     AccessRules.reading("/api/login-providers"),
+                    PATH.matcher("/api/advertising/unsubscribe"),
                     PATH.matcher("/api/auth/**"),
                     PATH.matcher("/api/session/**"),
                     PATH.matcher(HttpMethod.POST, "/auditor/token"),
@@ -45,9 +49,25 @@ public class UserApplication {
                         .hasAnyRole("CELLAR", "SUPPORT")
                         .requestMatchers("/api/staff/acceptances")
                         .authenticated()
-                        .requestMatchers("/api/users/search", "/api/users/lookups")
+                        .requestMatchers("/api/users/me/**", "/api/users/me")
+                        .authenticated()
+                        .requestMatchers("/api/users/imports/**")
+                        .hasRole("ADMIN")
+                        .requestMatchers(HttpMethod.DELETE, "/api/users/*")
+                        .hasRole("ADMIN")
+                        .requestMatchers(
+                                "/api/users/search",
+                                "/api/users/lookups",
+                                "/api/users/directory/**",
+                                "/api/users/*/*")
                         .hasRole("SUPPORT")
-                        .requestMatchers("/api/staff/**", "/local/**")
+                        .requestMatchers(AccessRules.reading("/api/customer-groups/**"))
+                        .hasRole("SUPPORT")
+                        .requestMatchers(
+                                "/api/customer-groups/**",
+                                "/api/staff/**",
+                                "/api/opening/**",
+                                "/local/**")
                         .hasRole("ADMIN");
     }
 

@@ -16,24 +16,28 @@ public interface UserProblem {
             new Problem("PROOF_REQUIRED", 403, "The sign-up needs a proof of work");
     Problem LAST_ADMINISTRATOR =
             new Problem("LAST_ADMINISTRATOR", 409, "The shop needs an administrator");
+    Problem GROUP_NAME_TAKEN = new Problem("GROUP_NAME_TAKEN", 409, "Another group has this name");
+    Problem TOO_MANY_GROUPS = new Problem("TOO_MANY_GROUPS", 409, "There would be too many groups");
+    Problem ACCOUNT_CLAIMED =
+            new Problem("ACCOUNT_CLAIMED", 409, "The account is in its owner's hands");
     Problem UNDER_AGE = new Problem("UNDER_AGE", 403, "We sell to adults only");
     Problem IDENTIFICATION_INCOMPLETE =
-            new Problem("IDENTIFICATION_INCOMPLETE", 422, "The certificate does not say enough");
+            new Problem("IDENTIFICATION_INCOMPLETE", 422, "The certificate does not identify you");
     Problem LOGIN_LOCKED = new Problem("LOGIN_LOCKED", 429, "Too many wrong passwords in a row");
 
     /// This is reported only if the password was right.
     Problem CODE_REQUIRED =
-            new Problem("CODE_REQUIRED", 401, "This account needs a code of its second factor");
+            new Problem("CODE_REQUIRED", 401, "This account needs a code from its second factor");
 
     Problem WRONG_SECOND_FACTOR =
-            new Problem("WRONG_SECOND_FACTOR", 401, "The code is wrong or was used before");
+            new Problem("WRONG_SECOND_FACTOR", 401, "The code is wrong or has already been used");
     Problem SECOND_FACTOR_ON =
-            new Problem("SECOND_FACTOR_ON", 409, "The account has a second factor already");
+            new Problem("SECOND_FACTOR_ON", 409, "The account already has a second factor");
     Problem PROVIDER_LOGIN_FAILED =
             new Problem("PROVIDER_LOGIN_FAILED", 401, "The login at the provider is not valid");
 
     Problem PROVIDER_UNAVAILABLE =
-            new Problem("PROVIDER_UNAVAILABLE", 503, "The login provider does not answer");
+            new Problem("PROVIDER_UNAVAILABLE", 503, "The login provider is not responding");
 
     Problem PASSWORD_REQUIRED =
             new Problem("PASSWORD_REQUIRED", 403, "This account logs in with its password only");

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.core.env.Environment;
@@ -98,6 +99,32 @@ public final class Api {
 
     public Answer patch(String path, Object body, String... headers) {
         return send("PATCH", path, json(body), headers);
+    }
+
+    public Answer put(String path, Object body, String... headers) {
+        return send("PUT", path, json(body), headers);
+    }
+
+    /// Imports a file of customers as the administrator.
+    public Answer importCustomers(String query, String file) {
+        return send(
+                "POST",
+                "/api/users/imports?" + query,
+                BodyPublishers.ofString(file),
+                "Content-Type",
+                "application/octet-stream",
+                "Authorization",
+                "Bearer " + administratorToken());
+    }
+
+    /// Returns the profile of the member with this address, as staff see it.
+    public JsonNode profileOf(String email) {
+        return post(
+                        "/api/users/lookups",
+                        Map.of("emails", List.of(email)),
+                        bearer(administratorToken()))
+                .json()
+                .path(0);
     }
 
     /// The `Authorization` header.

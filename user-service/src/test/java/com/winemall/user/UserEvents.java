@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
@@ -13,6 +14,7 @@ import com.winemall.contracts.user.UserEvent.StaffInvited;
 import com.winemall.test.TestTopic;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -39,6 +41,16 @@ public final class UserEvents implements AutoCloseable {
         return upTo(mark, topic);
     }
 
+    /// The membership in the last event about a member.
+    public Membership membership(String id) {
+        return Objects.requireNonNull(
+                switch (about(id).getLast()) {
+                    case UserEvent.CustomerRegistered event -> event.membership();
+                    case UserEvent.CustomerChanged event -> event.membership();
+                    default -> null;
+                });
+    }
+
     /// The tokens of the links for which mails were requested, oldest first.
     public List<String> tokens(String id) {
         return requests(id).stream()
@@ -47,6 +59,7 @@ public final class UserEvents implements AutoCloseable {
                             case EmailConfirmationRequested request -> request.token();
                             case PasswordResetRequested request -> request.token();
                             case StaffInvited request -> request.token();
+                            case UserEvent.AccountClaimRequested request -> request.token();
                         })
                 .toList();
     }

@@ -1,6 +1,6 @@
 package com.winemall.user;
 
-import com.winemall.starter.secret.LocalMall;
+import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import java.lang.annotation.ElementType;
@@ -26,6 +26,7 @@ import org.springframework.test.context.TestPropertySource;
 @ActiveProfiles(LocalMall.PROFILE)
 @TestPropertySource(
         properties = {
+            "winemall.shop.name=Test Cellar",
             "winemall.passwords.hash-memory=64KB",
             "winemall.passwords.hash-iterations=1",
             // Enough for concurrent requests to meet in the database instead of waiting here.

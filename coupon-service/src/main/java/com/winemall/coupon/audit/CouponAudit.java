@@ -1,5 +1,6 @@
 package com.winemall.coupon.audit;
 
+import com.winemall.starter.audit.AuditChanges;
 import com.winemall.starter.audit.AuditFacts;
 import com.winemall.starter.audit.Invariant;
 import org.springframework.context.annotation.Bean;
@@ -10,14 +11,37 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class CouponAudit {
 
+    /// The orders whose coupons have changed, and the campaigns that are running or whose coupons
+    /// have changed.
+    @Bean
+    AuditChanges changes() {
+        return new AuditChanges(
+                """
+                select order_id from redemption where updated_at >= :since
+                union all
+                select order_id
+                from coupon
+                join redemption on coupon_code = code and redemption.state = 'REDEEMED'
+                where given_back_at >= :since
+                union all
+                select campaign_id from coupon where assigned_at >= :since or given_back_at >= :since
+                union all
+                select pool_id from pool where state <> 'SETTLED'
+                """);
+    }
+
     @Bean
     Invariant oneLiveOrderPerCoupon() {
         return new Invariant(
                 "a coupon is used by at most one live order",
                 """
-                select coupon_code || ' is used by ' || count(*) || ' orders'
+                select coupon_code || ' is used by ' || count(*) || ' orders: '
+                       || string_agg(order_id::text, ', ' order by order_id)
                 from redemption
                 where state = 'REDEEMED'
+                  and (:all or coupon_code = any(array(select coupon_code
+                                                       from redemption
+                                                       where order_id = any(:ids::uuid[]))))
                 group by coupon_code
                 having count(*) > 1
                 """);
@@ -32,6 +56,7 @@ class CouponAudit {
                 from redemption
                 left join coupon on coupon.code = redemption.coupon_code
                 where redemption.state = 'REDEEMED' and coupon.state is distinct from 'ASSIGNED'
+                  and (:all or redemption.order_id = any(:ids::uuid[]))
                 """);
     }
 
@@ -44,7 +69,7 @@ class CouponAudit {
                 from campaign
                 join (select campaign_id, count(*) as coupons
                       from coupon
-                      where state = 'ASSIGNED'
+                      where state = 'ASSIGNED' and (:all or campaign_id = any(:ids::uuid[]))
                       group by campaign_id) given on given.campaign_id = campaign.id
                 where given.coupons > campaign.issued
                 """);
@@ -58,6 +83,7 @@ class CouponAudit {
                 select customer_id || ' has ' || count(*) || ' of ' || campaign_id
                 from coupon
                 where state = 'ASSIGNED'
+                  and (:all or campaign_id = any(:ids::uuid[]))
                 group by campaign_id, customer_id
                 having count(*) > 1
                 """);
@@ -88,9 +114,19 @@ class CouponAudit {
                 left join (select campaign_id, count(*) as coupons
                            from coupon
                            where state = 'ASSIGNED'
+                             and (:all or campaign_id = any(:ids::uuid[]))
                            group by campaign_id) given on given.campaign_id = campaign.id
                 where pool.taken <> coalesce(given.coupons, 0)
+                  and (:all or campaign.id = any(:ids::uuid[]))
                 """);
+    }
+
+    /// The pool is paused by itself when the difference has lasted for a while.
+    @Bean
+    Invariant noCampaignDrifts() {
+        return new Invariant(
+                "no campaign is paused because Redis and PostgreSQL differ",
+                "select pool_id || ' is paused' from pool where state = 'PAUSED' and pause_reason = 'DRIFT'");
     }
 
     @Bean
@@ -101,11 +137,13 @@ class CouponAudit {
                 select customer_id || ' and ' || campaign_id || ': ' || claim_id
                 from (select claim_id, campaign_id, customer_id
                       from coupon
-                      where state = 'ASSIGNED') given
+                      where state = 'ASSIGNED'
+                        and (:all or campaign_id = any(:ids::uuid[]))) given
                 full join (select reference as claim_id, pool_id as campaign_id,
                                   person as customer_id
                            from place
-                           where state = 'ADMITTED') admitted
+                           where state = 'ADMITTED'
+                             and (:all or pool_id = any(:ids::uuid[]))) admitted
                      using (claim_id, campaign_id, customer_id)
                 where given.claim_id is null or admitted.claim_id is null
                 """);
@@ -120,6 +158,7 @@ class CouponAudit {
                 select order_id, redeemed_at as since
                 from redemption
                 where state = 'REDEEMED' and order_id > :after
+                  and (:all or order_id = any(:ids::uuid[]))
                 order by order_id
                 limit :limit
                 """);

@@ -9,6 +9,7 @@ import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.IdempotencyKey;
 import com.winemall.starter.idempotency.StoredAnswer;
 import com.winemall.starter.idempotency.StoredAnswers;
+import com.winemall.starter.rewind.Rewinds;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -41,6 +42,7 @@ class CampaignClaims implements EntryApi<Claim> {
     private final ClaimService claims;
     private final Campaigns campaigns;
     private final AgeCheck age;
+    private final Rewinds rewinds;
     private final Idempotency idempotency;
     private final StoredAnswers answers;
     private final TransactionOperations transaction;
@@ -49,12 +51,14 @@ class CampaignClaims implements EntryApi<Claim> {
             ClaimService claims,
             Campaigns campaigns,
             AgeCheck age,
+            Rewinds rewinds,
             Idempotency idempotency,
             StoredAnswers answers,
             TransactionOperations transaction) {
         this.claims = claims;
         this.campaigns = campaigns;
         this.age = age;
+        this.rewinds = rewinds;
         this.idempotency = idempotency;
         this.answers = answers;
         this.transaction = transaction;
@@ -89,6 +93,11 @@ class CampaignClaims implements EntryApi<Claim> {
             @Nullable Instant arrivedAt) {
         age.requireForCatalogue(caller);
         caller.requireConfirmedEmail();
+        if (rewinds.open().isPresent()) {
+            throw new ProblemException(
+                    CommonProblem.SELLING_STOPPED,
+                    "Coupons cannot be claimed until the shop's staff have checked its records; try again later");
+        }
         if (!caller.period().equals(AccountPeriod.UNLIMITED)
                 && campaigns
                         .opensAt(campaignId)

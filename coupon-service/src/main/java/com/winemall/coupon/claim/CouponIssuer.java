@@ -82,6 +82,13 @@ class CouponIssuer implements PoolOwner {
         return Map.of();
     }
 
+    /// The customer gets a new code, which is in the wallet as the lost one was.
+    @Override
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public boolean admitsAgainAfterLoss() {
+        return true;
+    }
+
     @Override
     public void joined(List<QueuePosition> people) {
         publishPositions(people, titlesOf(people, QueuePosition::poolId), clock.instant());

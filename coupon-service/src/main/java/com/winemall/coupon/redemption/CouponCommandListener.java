@@ -3,10 +3,12 @@ package com.winemall.coupon.redemption;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponCommand;
+import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.CouponReply;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
+import com.winemall.starter.rewind.Rewinds;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -15,9 +17,11 @@ import org.springframework.stereotype.Component;
 class CouponCommandListener implements PollListener<CouponCommand> {
 
     private final CouponCommandHandler handler;
+    private final Rewinds rewinds;
 
-    CouponCommandListener(CouponCommandHandler handler) {
+    CouponCommandListener(CouponCommandHandler handler, Rewinds rewinds) {
         this.handler = handler;
+        this.rewinds = rewinds;
     }
 
     @Override
@@ -30,8 +34,19 @@ class CouponCommandListener implements PollListener<CouponCommand> {
         return "redemption";
     }
 
+    /// After a rewind a coupon may look unused although an order has it, so redemptions get no
+    /// answer. Their sagas repeat them, and end as OVERDUE unless the rewind is resolved in time.
     @Override
     public List<Outgoing> onPoll(List<Received<CouponCommand>> poll) {
+        return answer(
+                rewinds.checkInTransaction()
+                        ? poll.stream()
+                                .filter(it -> !(it.message() instanceof RedeemCoupon))
+                                .toList()
+                        : poll);
+    }
+
+    private List<Outgoing> answer(List<Received<CouponCommand>> poll) {
         var replies = handler.handle(poll.stream().map(Received::message).toList());
         List<Outgoing> messages = new ArrayList<>(poll.size());
         for (int i = 0; i < poll.size(); i++) {

@@ -95,11 +95,19 @@ public final class RedemptionBatch {
         }
         return switch (redemption.state()) {
             case State.Redeemed(long discount, _) ->
-                    new CouponRedeemed(command.commandId(), command.orderId(), discount);
+                    new CouponRedeemed(
+                            command.commandId(), command.orderId(), discount, minimumOf(command));
             case State.Refused(var problem) -> rejected(command, problem);
             // The order ended before this command arrived.
             case State.Returned _ -> rejected(command, CouponProblem.EXPIRED);
         };
+    }
+
+    /// Returns the subtotal that the command's coupon demands, or null if it demands none.
+    private @Nullable Long minimumOf(RedeemCoupon command) {
+        var coupon = couponOf(command);
+        long minimum = coupon == null ? 0 : coupon.terms().minimumSubtotal();
+        return minimum > 0 ? minimum : null;
     }
 
     private State decide(RedeemCoupon command) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
+import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,7 +25,7 @@ class AuditIT {
         var checks = mall.admin().get("/audit/checks");
 
         assertThat(checks.status()).isEqualTo(200);
-        assertThat(checks.body()).hasSize(7);
+        assertThat(checks.body()).hasSize(8);
         assertThat(checks.body())
                 .allSatisfy(check -> {
                     assertThat(check.path("name").asString()).isNotBlank();
@@ -51,6 +52,30 @@ class AuditIT {
                                 + campaign.value()
                                 + " counts 2, has 1");
         assertThat(mall.broken()).isEmpty();
+    }
+
+    @Test
+    void the_regular_run_checks_only_what_has_changed_or_is_suspect() {
+        var order = mall.anOrder().value();
+        jdbc.sql("insert into redemption values (:order, 'UNKNOWN', 'REDEEMED', 1, null, :at, :at)")
+                .param("order", order)
+                .param("at", OffsetDateTime.parse("2999-01-01T00:00:00Z"))
+                .update();
+
+        var changed = mall.admin().get("/audit/checks?since=2999-01-01T00:00:00Z").body();
+        var unchanged =
+                mall.admin().get("/audit/checks?since=2999-01-02T00:00:00Z&suspects=").body();
+        var suspect =
+                mall.admin()
+                        .get("/audit/checks?since=2999-01-02T00:00:00Z&suspects=" + order)
+                        .body();
+        var facts = mall.admin().get("/audit/live-redemptions?ids=" + order).body();
+
+        jdbc.sql("delete from redemption where order_id = :order").param("order", order).update();
+        assertThat(changed.toString()).contains(order + " uses UNKNOWN");
+        assertThat(unchanged.toString()).doesNotContain("false");
+        assertThat(suspect).isEqualTo(changed);
+        assertThat(facts.findValuesAsString("orderId")).containsExactly(order.toString());
     }
 
     @Test

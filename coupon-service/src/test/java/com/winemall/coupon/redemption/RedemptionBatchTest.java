@@ -267,7 +267,7 @@ class RedemptionBatchTest {
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 2_999)))
                 .isEqualTo(rejected(ORDER, "c1", CouponProblem.BELOW_MINIMUM));
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 3_000)))
-                .isEqualTo(redeemed(ORDER, "c1", 1_000));
+                .isEqualTo(new CouponRedeemed(new CommandId("c1"), ORDER, 1_000, 3_000L));
     }
 
     private static RedemptionBatch batchOf(AssignedCoupon coupon) {
@@ -298,7 +298,7 @@ class RedemptionBatchTest {
     }
 
     private static CouponReply redeemed(OrderId order, String command, long discount) {
-        return new CouponRedeemed(new CommandId(command), order, discount);
+        return new CouponRedeemed(new CommandId(command), order, discount, null);
     }
 
     private static CouponReply rejected(OrderId order, String command, CouponProblem problem) {

@@ -98,7 +98,7 @@ class RedemptionIT {
         commands.send(redeem(order, anna, code, 10_009));
 
         assertThat(answerTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000));
+                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, 10_000L));
         assertThat(
                         replies.records().stream()
                                 .filter(record -> record.key().equals(order.toString()))
@@ -118,7 +118,7 @@ class RedemptionIT {
         commands.send(redeem(order, anna, typed, 700));
 
         assertThat(answerTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 700));
+                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 700, null));
     }
 
     @Test
@@ -136,7 +136,7 @@ class RedemptionIT {
         assertThat(mall.claimOf(campaign, anna).text("couponCode")).isEqualTo(code.value());
         commands.send(redeem(next, anna, code, 5_000));
         assertThat(answerTo(next, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(next, "redeem"), next, 1_000));
+                .isEqualTo(new CouponRedeemed(id(next, "redeem"), next, 1_000, null));
     }
 
     @Test
@@ -152,7 +152,7 @@ class RedemptionIT {
         var returned = answersTo(order, "return", 2);
 
         assertThat(answersTo(order, "redeem", 2))
-                .containsOnly(new CouponRedeemed(id(order, "redeem"), order, 1_000));
+                .containsOnly(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
         assertThat(returned).containsOnly(new CouponReturned(id(order, "return"), order));
         assertThat(
                         replies.records().stream()
@@ -185,7 +185,7 @@ class RedemptionIT {
 
         assertThat(answersTo(order, "redeem", 2))
                 .containsExactly(
-                        new CouponRedeemed(id(order, "redeem"), order, 1_000),
+                        new CouponRedeemed(id(order, "redeem"), order, 1_000, null),
                         rejected(order, CouponProblem.EXPIRED));
         assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
     }
@@ -259,7 +259,7 @@ class RedemptionIT {
         assertThat(mall.giveBack(annas, anna).refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
         commands.send(redeem(order, anna, annas, 5_000));
         assertThat(answerTo(order, "redeem"))
-                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000));
+                .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
         assertThat(refusalOf(mall.aCustomer(), bens)).isEqualTo(CouponProblem.NOT_YOURS);
         clock.advance(Duration.ofMinutes(10));
         assertThat(refusalOf(anna, bens)).isEqualTo(CouponProblem.NOT_YOURS);
@@ -291,6 +291,10 @@ class RedemptionIT {
                                         .filter(event ->
                                                 event.getThreadName().startsWith("redemption."))
                                         .map(ILoggingEvent::getFormattedMessage)
+                                        // These are only for the first record of each partition.
+                                        .filter(line -> !line.contains("handled_offsets"))
+                                        // This one is shared by the polls of a moment.
+                                        .filter(line -> !line.contains("into database_mark"))
                                         .filter(line ->
                                                 line.startsWith(
                                                         "Executing prepared SQL statement")))
@@ -360,7 +364,7 @@ class RedemptionIT {
         assertThat(answers)
                 .containsExactly(
                         new CouponReturned(id(order, "return"), order),
-                        new CouponRedeemed(id(next, "redeem"), next, 1_000));
+                        new CouponRedeemed(id(next, "redeem"), next, 1_000, null));
     }
 
     @Test

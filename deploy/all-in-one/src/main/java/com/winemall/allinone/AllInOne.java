@@ -1,5 +1,7 @@
 package com.winemall.allinone;
 
+import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.KnownSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -28,6 +30,7 @@ public final class AllInOne {
         // The JVM reads it at the first HTTP call of any service. Notification-service sets it for
         // its mails, which is too late here.
         System.setProperty("http.maxConnections", "256");
+        exitOnUnknownVariables();
         if (List.of(arguments).contains("--training")) {
             Training.run();
             System.exit(0);
@@ -41,6 +44,16 @@ public final class AllInOne {
         ControlServer.start(PORT, runners);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(runners), "stop"));
         runners.forEach(ServiceRunner::start);
+    }
+
+    /// Each service would refuse these variables, too, but its start would be repeated for ever.
+    private static void exitOnUnknownVariables() {
+        try {
+            new KnownSettings().requireKnown(System.getenv().keySet());
+        } catch (InvalidSetting e) {
+            System.err.println(e.getMessage() + "\n" + e.action());
+            System.exit(1);
+        }
     }
 
     /// The gateway first: requests in progress still need the services behind it.

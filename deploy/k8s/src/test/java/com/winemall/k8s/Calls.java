@@ -132,7 +132,7 @@ final class Calls implements Check {
         Map<String, Set<Integer>> addresses = new TreeMap<>();
         from.containers()
                 .forEach(container -> {
-                    var variables = called(manifests, container);
+                    var variables = called(manifests, from, container);
                     variables.forEach((name, value) -> {
                         if (!name.startsWith(NEIGHBOUR)) {
                             find(value.asText(), addresses);
@@ -155,11 +155,20 @@ final class Calls implements Check {
         return addresses;
     }
 
-    /// The variables that may name what a container calls. Only browsers call the shop's URL, and a
-    /// region of SES stands for its endpoint.
-    private static Map<String, JsonNode> called(Manifests manifests, JsonNode container) {
+    /// The variables that may name what a container calls. Only browsers call the shop's URL and
+    /// the origins of its pages. A region of SES stands for its endpoint, and each payment provider
+    /// but the simulator is outside the cluster.
+    private static Map<String, JsonNode> called(
+            Manifests manifests, Workload from, JsonNode container) {
         var variables = manifests.variables(container);
         variables.remove("WINEMALL_SHOP_URL");
+        variables.remove("WINEMALL_PAGES_PAYMENTORIGINS");
+        if (from.isService()
+                && from.module().equals("order-service")
+                && !Settings.simulatesPayments(variables)) {
+            variables.putIfAbsent(
+                    "WINEMALL_PAYMENTS_PROVIDER_URL", new TextNode("https://provider"));
+        }
         if (variables.containsKey("WINEMALL_MAIL_SES_REGION")) {
             variables.putIfAbsent("WINEMALL_MAIL_SES_ENDPOINT", new TextNode("https://amazon"));
         }
@@ -250,7 +259,8 @@ final class Calls implements Check {
                         .anyMatch(rule -> !isForNames(rule) && leads(rule, way));
         var does =
                 workload.containers()
-                        .flatMap(container -> called(manifests, container).values().stream())
+                        .flatMap(container ->
+                                called(manifests, workload, container).values().stream())
                         .anyMatch(value -> way.address().matcher(value.asText()).matches());
         if (may && !does) {
             complaints.add("%s may leave %s, and does not".formatted(workload, way.what()));

@@ -13,6 +13,7 @@ final class Checks {
                     new Access(SHOP),
                     new Alerts(SHOP),
                     new Calls(SHOP),
+                    new Failovers(),
                     new Images(SHOP),
                     new KafkaTopics(SHOP),
                     new Ports(SHOP),

@@ -13,6 +13,7 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,11 +25,15 @@ import java.util.stream.Stream;
 
 /// The topics that a service consumes and sends to, according to its classes. Each `PollListener`
 /// names its topic and its consumer. Any other code that refers to a topic sends to it, unless it
-/// only reads the topic's types.
+/// only reads the topic's types, or reads its records again.
 record KafkaUse(List<Hearing> hears, Set<String> says) {
 
     private static final String LISTENER = "com/winemall/starter/messaging/PollListener";
-    private static final String BATCH_LISTENER = "com/winemall/starter/messaging/BatchListener";
+    private static final Set<String> BASE_LISTENERS =
+            Set.of(
+                    "com/winemall/starter/messaging/BatchListener",
+                    "com/winemall/notification/mail/MailListener");
+    private static final String KAFKA_CONSUMER = "org/apache/kafka/clients/consumer/KafkaConsumer";
     private static final String TOPICS = "com/winemall/contracts/Topics";
     private static final String TOPIC = "com/winemall/contracts/Topic";
 
@@ -50,18 +55,26 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
 
         for (var model : models(classes)) {
             var base = model.superclass().map(ClassEntry::asInternalName).orElse("");
-            if (base.equals(BATCH_LISTENER)) {
+            if (BASE_LISTENERS.contains(base) && !model.flags().has(AccessFlag.ABSTRACT)) {
                 hears.add(hearing(service, model, "<init>", "<init>"));
                 says.addAll(said(model, "<init>"));
             } else if (isListener(model)) {
                 hears.add(hearing(service, model, "topic", "name"));
                 says.addAll(said(model, "topic"));
-            } else {
+            } else if (!pollsByItself(model)) {
                 says.addAll(said(model, ""));
             }
         }
         hears.sort(Comparator.comparing(Hearing::topic).thenComparing(Hearing::consumer));
         return new KafkaUse(List.copyOf(hears), says);
+    }
+
+    private static boolean pollsByItself(ClassModel model) {
+        return model.methods().stream()
+                .flatMap(KafkaUse::elements)
+                .anyMatch(it ->
+                        it instanceof InvokeInstruction call
+                                && call.owner().asInternalName().equals(KAFKA_CONSUMER));
     }
 
     private static boolean isListener(ClassModel model) {

@@ -128,6 +128,15 @@ final class Manifests {
                                 || service.equals(workload.name() + "-kafka-bootstrap"));
     }
 
+    /// The settings of the ConfigMap `shop`, which all services get. Its name ends with a hash.
+    ObjectNode sharedSettings() {
+        return all("ConfigMap")
+                .filter(map -> map.name().matches("shop-[a-z0-9]{10}"))
+                .findFirst()
+                .orElseThrow()
+                .object("/data");
+    }
+
     /// The variables of a container, including those from ConfigMaps.
     Map<String, JsonNode> variables(JsonNode container) {
         Map<String, JsonNode> variables = new TreeMap<>();

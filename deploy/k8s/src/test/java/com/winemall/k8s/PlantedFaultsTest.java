@@ -57,6 +57,23 @@ class PlantedFaultsTest {
                                                 map.object("/data")
                                                         .put("WINEMALL_MAIL_SHOPS", "x")),
                         "Deployment/all-in-one sets WINEMALL_MAIL_SHOPS, which is no setting"),
+                // Failovers
+                fault(
+                        "asynchronous replication",
+                        "production",
+                        it ->
+                                it.the("Cluster", "orders")
+                                        .object("/spec/postgresql")
+                                        .remove("synchronous"),
+                        "Cluster/orders may lose commits in a failover"),
+                fault(
+                        "an unclean election",
+                        "production",
+                        it ->
+                                it.the("Kafka", "winemall")
+                                        .object("/spec/kafka/config")
+                                        .put("unclean.leader.election.enable", true),
+                        "Kafka/winemall may lose messages or offsets with a broker"),
                 // Ports
                 fault(
                         "a probe of no port",
@@ -170,8 +187,8 @@ class PlantedFaultsTest {
                 fault(
                         "a setting of another service",
                         "separate",
-                        it -> settings(it, "order-service").put("WINEMALL_MAIL_FROM", "x"),
-                        "Deployment/order-service sets WINEMALL_MAIL_FROM, which is no setting"),
+                        it -> settings(it, "order-service").put("WINEMALL_MAIL_LEASE", "x"),
+                        "Deployment/order-service sets WINEMALL_MAIL_LEASE, which is no setting"),
                 fault(
                         "an invalid certificate bundle",
                         "production",
@@ -447,7 +464,7 @@ class PlantedFaultsTest {
                         "production",
                         it -> {
                             var rule = it.the("PrometheusRule", "winemall");
-                            var alert = rule.object("/spec/groups/4/rules/1");
+                            var alert = rule.object("/spec/groups/5/rules/1");
                             var expression = alert.path("expr").asText();
                             alert.put("expr", expression.replace("gateway", "door"));
                         },

@@ -46,6 +46,7 @@ final class References implements Check {
 
     private static boolean isUseOfSecret(Resource resource, String path) {
         return path.endsWith("/secretKeyRef")
+                || path.matches(".*/envFrom/\\d+/secretRef")
                 || path.matches(".*/volumes/\\d+/secret")
                 || (resource.kind().equals("TriggerAuthentication")
                         && path.matches("/spec/secretTargetRef/\\d+"))
@@ -65,7 +66,7 @@ final class References implements Check {
             return;
         }
         var wanted = new HashSet<String>();
-        if (use.path("key").isTextual()) {
+        if (use.path("key").isTextual() && !use.path("optional").asBoolean()) {
             wanted.add(use.path("key").asText());
         }
         use.path("items").forEach(item -> wanted.add(item.path("key").asText()));

@@ -1,6 +1,8 @@
 package com.winemall.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.winemall.settings.KnownSettings;
+import com.winemall.settings.Providers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +19,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/// Every variable of a service is one of its settings, and no address keeps its default on
-/// localhost.
+/// Every variable of a service is one of its settings, or one of those that all services share. No
+/// address keeps its default on localhost.
 final class Settings implements Check {
 
     private static final String MIGRATIONS = "WINEMALL_MIGRATIONS";
@@ -32,6 +34,11 @@ final class Settings implements Check {
     /// A default on localhost that applies if the setting before it is missing.
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\$\\{([a-z.-]+):[^}]*(127\\.0\\.0\\.1|localhost)[^}]*}");
+
+    /// Only a shop with the payment simulator needs this address.
+    private static final String SIMULATOR_URL = "winemall.payments.provider.url";
+
+    private static final KnownSettings KNOWN = new KnownSettings();
 
     private final Shop shop;
 
@@ -50,7 +57,7 @@ final class Settings implements Check {
                     workload.containers()
                             .map(manifests::variables)
                             .forEach(variables -> {
-                                unknown(workload, service, variables, complaints);
+                                unknown(manifests, workload, service, variables, complaints);
                                 bundles(workload, variables, complaints);
                                 if (workload.isService()) {
                                     left(workload, service, variables, complaints);
@@ -64,7 +71,10 @@ final class Settings implements Check {
                 .forEach(workload ->
                         workload.containers()
                                 .flatMap(it -> manifests.variables(it).keySet().stream())
-                                .filter(name -> !name.equals(PART) && !isOfOneDatabase(name))
+                                .filter(name ->
+                                        !name.equals(PART)
+                                                && !isOfOneDatabase(name)
+                                                && !KNOWN.knows(name))
                                 .filter(name ->
                                         shop.services().stream()
                                                 .noneMatch(it -> it.settings().knows(name)))
@@ -85,6 +95,7 @@ final class Settings implements Check {
     }
 
     private static void unknown(
+            Manifests manifests,
             Workload workload,
             ServiceCode service,
             Map<String, JsonNode> variables,
@@ -92,6 +103,7 @@ final class Settings implements Check {
         variables.keySet().stream()
                 .filter(name -> !name.equals(PART) && !name.startsWith(TELEMETRY))
                 .filter(name -> !service.settings().knows(name))
+                .filter(name -> !(manifests.sharedSettings().has(name) && KNOWN.knows(name)))
                 .forEach(name -> complaints.add(noSetting(workload, name)));
     }
 
@@ -123,7 +135,9 @@ final class Settings implements Check {
         service.loopback()
                 .forEach((name, value) -> {
                     var isItself = value.contains(":" + service.port());
+                    var isUnused = name.equals(SIMULATOR_URL) && !simulatesPayments(variables);
                     if (!isItself
+                            && !isUnused
                             && !variables.containsKey(SettingNames.variable(name))
                             && !placeholderIsSet(value, variables)) {
                         complaints.add(
@@ -131,6 +145,11 @@ final class Settings implements Check {
                                         .formatted(workload, name, value));
                     }
                 });
+    }
+
+    static boolean simulatesPayments(Map<String, JsonNode> variables) {
+        var kind = variables.get(SettingNames.variable(Providers.PAYMENTS));
+        return kind != null && kind.asText().equals("SIMULATOR");
     }
 
     private static boolean placeholderIsSet(String value, Map<String, JsonNode> variables) {

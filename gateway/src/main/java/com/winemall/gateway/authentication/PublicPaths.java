@@ -42,6 +42,7 @@ public final class PublicPaths {
                     "/api/session/**",
                     "/api/factory/**",
                     "/api/payments/notifications",
+                    "/api/advertising/unsubscribe",
                     "/api/restock-subscriptions/unsubscribe",
                     "/api/ses/notifications");
 

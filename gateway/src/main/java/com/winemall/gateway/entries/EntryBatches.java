@@ -132,8 +132,14 @@ class EntryBatches {
                 json.writeValueAsBytes(
                         entry.quantity() == 1 ? Map.of() : Map.of("quantity", entry.quantity()));
         return calls.post(entry.kind().upstream(), entry.path(), headers, body)
-                .map(it ->
-                        new Outcome.Answered(new EntryResponse(it.status(), Map.of(), it.body())));
+                .map(EntryBatches::answered);
+    }
+
+    private static Outcome answered(ServiceCalls.Response response) {
+        var retryAfter = response.retryAfter();
+        Map<String, String> headers =
+                retryAfter == null ? Map.of() : Map.of(HttpHeaders.RETRY_AFTER, retryAfter);
+        return new Outcome.Answered(new EntryResponse(response.status(), headers, response.body()));
     }
 
     private record Arrived(@JsonUnwrapped Entry entry, Instant arrivedAt) {}

@@ -5,7 +5,7 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import com.winemall.gateway.authentication.AccessToken;
 import com.winemall.gateway.ratelimit.RateLimiter;
-import com.winemall.gateway.routing.RequestBodyFilter;
+import com.winemall.gateway.server.RequestBodyFilter;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

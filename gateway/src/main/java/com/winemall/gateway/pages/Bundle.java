@@ -47,13 +47,12 @@ final class Bundle {
     private final Map<String, String> entryPoints = new HashMap<>();
     private final Map<String, Asset> assets = new HashMap<>();
 
-    /// @param settings attributes of the documents: see [ShopSettings]
-    /// @param seller named at the foot of each page
+    /// @param settings attributes of the documents: see [ShopProperties]
     /// @param files finds a file of the build by its name
-    Bundle(String settings, ShopView seller, Function<String, Resource> files) {
+    Bundle(String settings, Function<String, Resource> files) {
         var template =
                 new String(read(files, "common/page.html"), UTF_8).replace("SETTINGS", settings);
-        var merchant = HtmlUtils.htmlEscape(JSON.writeValueAsString(seller));
+
         for (var entryPoint : List.of(STOREFRONT, CONSOLE, PAYMENT)) {
             var outputs =
                     JSON.readValue(read(files, entryPoint + ".json"), Metafile.class).outputs();
@@ -67,8 +66,7 @@ final class Bundle {
             for (var language : List.of(KOREAN, ENGLISH)) {
                 documents.put(
                         List.of(entryPoint, language),
-                        template.replace("ASSETS", tags(outputs, entryPoint, language))
-                                .replace("MERCHANT", merchant));
+                        template.replace("ASSETS", tags(outputs, entryPoint, language)));
             }
             JSON.readValue(
                             read(files, entryPoint + "/paths.json"),
@@ -85,15 +83,14 @@ final class Bundle {
 
     /// @param head the title and what else describes the page; see [Head]
     /// @param acceptLanguage says which texts the page will probably ask for
-    Content document(String entryPoint, String head, @Nullable String acceptLanguage) {
+    Content document(
+            String entryPoint, ShopView shop, String head, @Nullable String acceptLanguage) {
         var language =
                 acceptLanguage != null && acceptLanguage.startsWith(KOREAN) ? KOREAN : ENGLISH;
         var document = Objects.requireNonNull(documents.get(List.of(entryPoint, language)));
         return compressed.get(
-                new Variant(document, head),
-                _ ->
-                        new Content(
-                                document.replace("<title>WineMall</title>", head).getBytes(UTF_8)));
+                new Variant(document, shop, head),
+                variant -> new Content(variant.html().getBytes(UTF_8)));
     }
 
     @Nullable Asset asset(String name) {
@@ -146,7 +143,13 @@ final class Bundle {
     /// @param type its media type
     record Asset(String type, Content content) {}
 
-    private record Variant(String document, String head) {}
+    private record Variant(String document, ShopView shop, String head) {
+
+        String html() {
+            var merchant = HtmlUtils.htmlEscape(JSON.writeValueAsString(shop), UTF_8.name());
+            return document.replace("MERCHANT", merchant).replace("<title></title>", head);
+        }
+    }
 
     /// esbuild's description of what it wrote.
     private record Metafile(Map<String, Output> outputs) {}

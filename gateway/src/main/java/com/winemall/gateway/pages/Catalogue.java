@@ -48,6 +48,18 @@ class Catalogue {
         return one("/api/events/", id);
     }
 
+    /// Returns a release of this wine that is planned or open. Completes empty if there is none, or
+    /// if the service gives no answer.
+    Mono<JsonNode> releaseOf(String wineId) {
+        return parsed(shared.getRecent("/api/events?size=" + PAGE_SIZE, null))
+                .flatMapIterable(page -> page.path("content").values())
+                .filter(release ->
+                        wineId.equalsIgnoreCase(release.path("productId").asString(""))
+                                && !release.path("status").asString("").equals("CLOSED"))
+                .next()
+                .onErrorComplete();
+    }
+
     Flux<JsonNode> wines() {
         return all(UpstreamService.PRODUCT_SERVICE, "/api/products?sort=newest&size=" + PAGE_SIZE);
     }

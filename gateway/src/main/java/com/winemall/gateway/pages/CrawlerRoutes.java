@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.web.reactive.function.server.RequestPredicates.methods;
 import static org.springframework.web.reactive.function.server.RequestPredicates.path;
 
+import com.winemall.settings.CurrentSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -34,9 +36,9 @@ class CrawlerRoutes {
     private static final Duration KEPT_FOR = Duration.ofMinutes(10);
     private static final Duration FAILURE_KEPT_FOR = Duration.ofSeconds(1);
 
-    private final Mono<List<String>> paths;
+    private final Supplier<Mono<List<String>>> paths;
 
-    CrawlerRoutes(Heads heads, Catalogue catalogue) {
+    CrawlerRoutes(Heads heads, Catalogue catalogue, CurrentSettings settings) {
         var pages = Flux.fromIterable(heads.listed()).filter(path -> !path.contains("{"));
         var wines =
                 catalogue
@@ -49,11 +51,13 @@ class CrawlerRoutes {
                         .filter(release -> !release.path("status").asString().equals("CLOSED"))
                         .map(release ->
                                 Heads.RELEASE.replace("{id}", release.path("id").asString()));
+        // A change of the settings may hide the wines, so it starts a new cache.
         this.paths =
-                (heads.isOpenToAll() ? Flux.concat(pages, releases, wines) : pages)
-                        .take(URLS_MAX)
-                        .collectList()
-                        .cache(_ -> KEPT_FOR, _ -> FAILURE_KEPT_FOR, () -> Duration.ZERO);
+                settings.derive(_ ->
+                        (heads.isOpenToAll() ? Flux.concat(pages, releases, wines) : pages)
+                                .take(URLS_MAX)
+                                .collectList()
+                                .cache(_ -> KEPT_FOR, _ -> FAILURE_KEPT_FOR, () -> Duration.ZERO));
     }
 
     /// These routes come first, because [PageRoutes] answers unknown paths with a "not found" page.
@@ -89,7 +93,8 @@ class CrawlerRoutes {
 
     private Mono<ServerResponse> sitemap(ServerRequest request) {
         var shop = HtmlUtils.htmlEscape(Heads.absolute(request, "").toString(), "UTF-8");
-        return paths.map(all ->
+        return paths.get()
+                .map(all ->
                         all.stream()
                                 .map(path -> "<url><loc>" + shop + path + "</loc></url>\n")
                                 .collect(Collectors.joining()))

@@ -1,13 +1,16 @@
 package com.winemall.gateway.pages;
 
-import com.winemall.tokens.AdultsOnly;
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Look;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
-import java.util.Currency;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
@@ -25,43 +28,57 @@ class Heads {
 
     static final String WINE = "/products/{id}";
     static final String RELEASE = "/events/{id}";
+    static final String ANY_BOTTLE = "/bottles/red.png";
 
     private static final String SCHEMA = "https://schema.org";
     private static final int DESCRIPTION_MAX = 200;
-    private static final int USUAL_ML = 750;
+    private static final DateTimeFormatter KOREAN_DATE =
+            DateTimeFormatter.ofPattern("M월 d일 (E) HH:mm", Locale.KOREAN);
+    private static final DateTimeFormatter ENGLISH_DATE =
+            DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.ENGLISH);
 
     private final Catalogue catalogue;
-    private final boolean isOpenToAll;
-    private final boolean isKorean;
-    private final Currency currency;
-    private final String seller;
+    private final CurrentSettings settings;
 
     /// The titles and descriptions by path. In those for wines and releases, `%s` stands for the
     /// name of the wine.
-    private final Map<String, Text> texts;
+    private final Map<String, Text> korean = read("ko");
 
-    Heads(Catalogue catalogue, ShopSettings settings, ShopView shop) throws IOException {
+    private final Map<String, Text> english = read("en");
+
+    Heads(Catalogue catalogue, CurrentSettings settings) throws IOException {
         this.catalogue = catalogue;
-        this.isOpenToAll = settings.adultCheck() != AdultsOnly.ACCESS;
-        this.isKorean = shop.country().equals("KR");
-        this.currency = Currency.getInstance(shop.currency());
-        this.seller = Objects.requireNonNullElse(shop.name(), "WineMall");
-        var file = new ClassPathResource("heads/" + (isKorean ? "ko" : "en") + ".json");
-        this.texts =
-                JsonMapper.shared()
-                        .readValue(
-                                file.getContentAsByteArray(),
-                                new TypeReference<Map<String, Text>>() {});
+        this.settings = settings;
     }
 
-    /// Returns false if only adults may see the wines.
+    private static Map<String, Text> read(String language) throws IOException {
+        var file = new ClassPathResource("heads/" + language + ".json");
+        return JsonMapper.shared()
+                .readValue(file.getContentAsByteArray(), new TypeReference<Map<String, Text>>() {});
+    }
+
+    private boolean isKorean() {
+        return settings.get().law().isKorean();
+    }
+
+    private Look look() {
+        return settings.get().look();
+    }
+
+    /// Returns the tags for the head of a page that search engines must not list.
+    String unlisted() {
+        return Head.unlisted(look());
+    }
+
+    /// Returns false if only adults may see the wines, or if the shop has not opened yet.
     boolean isOpenToAll() {
-        return isOpenToAll;
+        var shop = settings.get();
+        return shop.opening().open() && shop.age().adultCheck() != AdultsOnly.ACCESS;
     }
 
     /// The paths of the pages that search engines may list.
     Set<String> listed() {
-        return texts.keySet();
+        return english.keySet();
     }
 
     /// Returns the tags for the page's head, or empty if the page is about a wine or a release that
@@ -69,9 +86,9 @@ class Heads {
     ///
     /// @param page a path of `paths.json`
     Mono<String> html(String page, ServerRequest request) {
-        var text = texts.get(page);
-        if (text == null || (page.contains("{") && !isOpenToAll)) {
-            return Mono.just(Head.UNLISTED);
+        var text = (isKorean() ? korean : english).get(page);
+        if (text == null || (page.contains("{") && !isOpenToAll())) {
+            return Mono.just(unlisted());
         }
         var url = absolute(request, request.path());
         Mono<Head> head =
@@ -79,7 +96,10 @@ class Heads {
                     case WINE ->
                             catalogue
                                     .wine(request.pathVariable("id"))
-                                    .map(wine -> head(text, url, wine, offer(wine)));
+                                    .flatMap(wine ->
+                                            bestOffer(wine)
+                                                    .map(offer ->
+                                                            head(text, url, wine, offer, "")));
                     case RELEASE ->
                             catalogue
                                     .release(request.pathVariable("id"))
@@ -91,20 +111,13 @@ class Heads {
                                                                     text,
                                                                     url,
                                                                     wine,
-                                                                    offer(wine, release))));
-                    default ->
-                            Mono.just(
-                                    new Head(
-                                            text.title(),
-                                            text.description(),
-                                            seller,
-                                            url.toString(),
-                                            url.resolve("/bottles/red.png").toString(),
-                                            null));
+                                                                    offer(wine, release),
+                                                                    dateAndPrice(wine, release))));
+                    default -> Mono.just(head(page, text, url));
                 };
         // Catalogue has logged the cause of an error. The document is served anyway, and its script
         // then asks the service itself.
-        return head.map(Head::html).onErrorReturn(Head.PLAIN);
+        return head.map(Head::html).onErrorResume(_ -> Mono.just(Head.plain(look())));
     }
 
     static URI absolute(ServerRequest request, String path) {
@@ -115,15 +128,36 @@ class Heads {
                 .toUri();
     }
 
-    private Head head(Text text, URI url, JsonNode wine, ObjectNode offer) {
+    /// A link to a page that is not about a wine shows the merchant's picture, or else the logo.
+    /// The merchant's lines describe the first page.
+    private Head head(String page, Text text, URI url) {
+        var look = look();
+        var intro = look.intro();
+        var description =
+                intro != null && page.equals("/")
+                        ? shortened(isKorean() ? intro.ko() : intro.en())
+                        : text.description();
+        var picture =
+                Optional.ofNullable(look.picturePath())
+                        .or(() -> Optional.ofNullable(look.logoPath()))
+                        .orElse(ANY_BOTTLE);
+        return new Head(
+                text.title(),
+                description,
+                look,
+                url.toString(),
+                url.resolve(picture).toString(),
+                null);
+    }
+
+    /// @param lead the beginning of the description
+    private Head head(Text text, URI url, JsonNode wine, ObjectNode offer, String lead) {
         var name = name(wine);
         var description = inLanguage(wine, "description");
         if (description.isBlank()) {
             description = text.description().formatted(name);
         }
-        var bottle = "/bottles/" + wine.path("type").asString().toLowerCase(Locale.ROOT) + ".png";
-        var picture = url.resolve(textOr(wine, "photo", bottle)).toString();
-
+        var picture = url.resolve(picture(wine)).toString();
         var product = JsonMapper.shared().createObjectNode();
         product.put("@context", SCHEMA).put("@type", "Product");
         product.put("name", name).put("description", description).put("image", picture);
@@ -132,11 +166,43 @@ class Heads {
         product.set("offers", offer.put("url", url.toString()));
         return new Head(
                 text.title().formatted(name),
-                shortened(description),
-                seller,
+                shortened(lead + description),
+                look(),
                 url.toString(),
                 picture,
                 product);
+    }
+
+    /// Returns the path of the wine's photo, or else of a drawn bottle of its type.
+    static String picture(JsonNode wine) {
+        var bottle = "/bottles/" + wine.path("type").asString().toLowerCase(Locale.ROOT) + ".png";
+        return textOr(wine, "photo", bottle);
+    }
+
+    /// Messengers show only the first line of a description, and keep it for days. So it begins
+    /// with the date and the price, and does not say whether the release is open.
+    private String dateAndPrice(JsonNode wine, JsonNode release) {
+        var shop = settings.get();
+        var format = isKorean() ? KOREAN_DATE : ENGLISH_DATE;
+        var start = Instant.parse(release.path("startsAt").asString()).atZone(shop.zone());
+        return "%s · %s · "
+                .formatted(
+                        format.format(start),
+                        shop.currency().format(price(wine, release), format.getLocale()));
+    }
+
+    private static long price(JsonNode wine, JsonNode release) {
+        return (release.hasNonNull("price") ? release : wine).path("price").asLong();
+    }
+
+    /// A wine whose bottles are all in a release is not sold out.
+    private Mono<ObjectNode> bestOffer(JsonNode wine) {
+        return wine.path("available").asInt() > 0
+                ? Mono.just(offer(wine))
+                : catalogue
+                        .releaseOf(wine.path("id").asString())
+                        .map(release -> offer(wine, release))
+                        .defaultIfEmpty(offer(wine));
     }
 
     private ObjectNode offer(JsonNode wine) {
@@ -145,19 +211,19 @@ class Heads {
     }
 
     private ObjectNode offer(JsonNode wine, JsonNode release) {
-        var price = (release.hasNonNull("price") ? release : wine).path("price").asLong();
         var availability =
                 switch (release.path("status").asString()) {
                     case "OPEN" -> "LimitedAvailability";
                     case "SOLD_OUT" -> "SoldOut";
                     default -> "OutOfStock";
                 };
-        return offer(price, availability)
+        return offer(price(wine, release), availability)
                 .put("availabilityStarts", release.path("startsAt").asString())
                 .put("availabilityEnds", release.path("endsAt").asString());
     }
 
     private ObjectNode offer(long price, String availability) {
+        var currency = settings.get().region().currency();
         return JsonMapper.shared()
                 .createObjectNode()
                 .put("@type", "Offer")
@@ -173,21 +239,14 @@ class Heads {
         return wine.path("forSale").asBoolean(true);
     }
 
-    /// Returns the wine's name with its vintage, and with its size unless it is a single standard
-    /// bottle.
+    /// An earlier version of product-service sends no title.
     private String name(JsonNode wine) {
-        var name = (inLanguage(wine, "name") + " " + textOr(wine, "vintage", "")).strip();
-        int bottleMl = wine.path("bottleMl").asInt(USUAL_ML);
-        int packSize = wine.path("packSize").asInt(1);
-        if (packSize > 1) {
-            return "%s, %d × %d ml".formatted(name, packSize, bottleMl);
-        }
-        return bottleMl == USUAL_ML ? name : "%s, %d ml".formatted(name, bottleMl);
+        return inLanguage(wine, wine.has("title") ? "title" : "name");
     }
 
     private String inLanguage(JsonNode wine, String field) {
         var text = textOr(wine, field, "");
-        return isKorean ? textOr(wine, field + "Ko", text) : text;
+        return isKorean() ? textOr(wine, field + "Ko", text) : text;
     }
 
     private static String textOr(JsonNode wine, String field, String otherwise) {

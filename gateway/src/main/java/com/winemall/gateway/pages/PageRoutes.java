@@ -3,6 +3,7 @@ package com.winemall.gateway.pages;
 import static org.springframework.web.reactive.function.server.RequestPredicates.methods;
 import static org.springframework.web.reactive.function.server.RequestPredicates.path;
 
+import com.winemall.settings.Providers;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.springframework.boot.reactor.netty.NettyRouteProvider;
@@ -28,10 +29,11 @@ import reactor.core.publisher.Mono;
 class PageRoutes {
 
     /// This Content-Security-Policy forbids resources from other origins, inline scripts, `eval`,
-    /// and showing the page inside a frame.
+    /// and showing the page inside a frame. The console has a frame of its own, for the preview of
+    /// a mail.
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
-                    + " connect-src 'self'; base-uri 'none'; form-action 'none';"
+                    + " connect-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none';"
                     + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types";
 
     /// The policy of the pages that open a payment provider's window. It allows the provider's
@@ -55,34 +57,35 @@ class PageRoutes {
 
     private final Supplier<Bundle> bundle;
     private final String paymentPolicy;
+    private final Supplier<ShopView> shop;
     private final Heads heads;
     private final Preloads preloads;
 
     PageRoutes(
             PageSettings settings,
-            ShopSettings shop,
-            ShopView seller,
+            Providers providers,
+            ShopProperties properties,
+            Supplier<ShopView> shop,
             Heads heads,
             Preloads preloads) {
+        this.shop = shop;
         this.heads = heads;
         this.preloads = preloads;
-        var origins = settings.paymentOrigins();
+        var origins = settings.originsOf(providers);
         paymentPolicy =
                 origins.isEmpty()
                         ? POLICY
                         : PAYMENT_POLICY.replace("ORIGINS", String.join(" ", origins));
-        var attributes = shop.attributes() + settings.attributes();
+        var attributes = properties.attributes() + settings.attributes();
         var directory = settings.directory();
         if (directory == null) {
-            var built =
-                    new Bundle(attributes, seller, name -> new ClassPathResource("pages/" + name));
+            var built = new Bundle(attributes, name -> new ClassPathResource("pages/" + name));
             bundle = () -> built;
         } else {
             bundle =
                     () ->
                             new Bundle(
                                     attributes,
-                                    seller,
                                     name -> new FileSystemResource(directory.resolve(name)));
         }
     }
@@ -133,7 +136,7 @@ class PageRoutes {
     }
 
     private Mono<ServerResponse> notFound(ServerRequest request, String entryPoint) {
-        return document(request, entryPoint, HttpStatus.NOT_FOUND, Head.UNLISTED);
+        return document(request, entryPoint, HttpStatus.NOT_FOUND, heads.unlisted());
     }
 
     private Mono<ServerResponse> document(
@@ -147,6 +150,8 @@ class PageRoutes {
                         .varyBy(HttpHeaders.ACCEPT_LANGUAGE)
                         .cacheControl(CacheControl.noCache().cachePrivate());
         var languages = request.headers().firstHeader(HttpHeaders.ACCEPT_LANGUAGE);
-        return bundle.get().document(entryPoint, head, languages).answer(request, response);
+        return bundle.get()
+                .document(entryPoint, shop.get(), head, languages)
+                .answer(request, response);
     }
 }

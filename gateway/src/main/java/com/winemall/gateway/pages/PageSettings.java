@@ -1,8 +1,11 @@
 package com.winemall.gateway.pages;
 
+import com.winemall.settings.Providers;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -10,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param directory if set, the pages are read from it at each request, which is meant for
 ///   development; otherwise the pages that were built into the gateway are served
 /// @param paymentOrigins the origins whose scripts and windows the pages `/pay/{id}` and
-///   `/identify` may load, such as `https://js.stripe.com`
+///   `/identify` may load, besides those of PortOne or Stripe themselves
 /// @param faultPanel the address of the page on which administrators inject faults into the local
 ///   mall; the console links to it
 @ConfigurationProperties("winemall.pages")
@@ -19,7 +22,30 @@ record PageSettings(
         @DefaultValue List<String> paymentOrigins,
         @Nullable URI faultPanel) {
 
-    /// What the pages read from their document, besides the attributes of [ShopSettings].
+    private static final List<String> PORTONE =
+            List.of("https://cdn.portone.io", "https://checkout-service.prod.iamport.co");
+    private static final List<String> STRIPE =
+            List.of(
+                    "https://js.stripe.com",
+                    "https://*.js.stripe.com",
+                    "https://api.stripe.com",
+                    "https://hooks.stripe.com");
+
+    /// Returns the origins of these providers, followed by those of the setting.
+    Set<String> originsOf(Providers providers) {
+        Set<String> origins = new LinkedHashSet<>();
+        if (providers.payments() == Providers.Payments.PORTONE
+                || providers.identification() == Providers.Identification.PORTONE) {
+            origins.addAll(PORTONE);
+        }
+        if (providers.payments() == Providers.Payments.STRIPE) {
+            origins.addAll(STRIPE);
+        }
+        origins.addAll(paymentOrigins);
+        return origins;
+    }
+
+    /// What the pages read from their document, besides the attributes of [ShopProperties].
     String attributes() {
         return faultPanel == null ? "" : " data-fault-panel=\"%s\"".formatted(faultPanel);
     }

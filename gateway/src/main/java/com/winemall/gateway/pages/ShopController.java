@@ -1,85 +1,131 @@
 package com.winemall.gateway.pages;
 
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.Merchant;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.LegalText;
+import com.winemall.settings.Look;
+import com.winemall.settings.Translations;
 import com.winemall.settings.Trial;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
+import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Mono;
 
 /// Serves what the law requires a shop to show: the seller, the terms of sale and the privacy
 /// policy. The gateway answers these requests itself, so that they work while any service is down.
 @RestController
 class ShopController {
 
-    private final LegalText terms;
-    private final LegalText privacy;
-    private final ShopView view;
+    private static final CacheControl FOREVER =
+            CacheControl.maxAge(Duration.ofDays(365)).cachePublic().immutable();
+
+    private final LegalFiles terms;
+    private final LegalFiles privacy;
+    private final CurrentSettings settings;
+    private final PublishedFiles published;
+    private final Supplier<ShopView> view;
 
     ShopController(
-            ShopSettings settings,
-            Merchant merchant,
-            ConsumerLaw law,
-            ShopCurrency currency,
+            ShopProperties properties,
+            CurrentSettings settings,
+            PublishedFiles published,
             Trial trial) {
-        this.terms = LegalText.read("terms", settings.texts());
-        this.privacy = LegalText.read("privacy", settings.texts());
+        this.settings = settings;
+        this.published = published;
+        this.terms = LegalFiles.read("terms", properties.texts());
+        this.privacy = LegalFiles.read("privacy", properties.texts());
         this.view =
-                ShopView.of(
-                        merchant.require(law),
-                        law,
-                        currency,
-                        trial,
-                        terms.current(),
-                        privacy.current());
+                settings.derive(shop ->
+                        ShopView.of(
+                                shop,
+                                trial,
+                                inForce(shop.texts().terms(), terms),
+                                inForce(shop.texts().privacy(), privacy)));
     }
 
     @Operation(summary = "Get the seller and the terms under which the shop sells")
     @SecurityRequirements
     @GetMapping("/api/shop")
     ShopView seller() {
-        return view;
+        return view.get();
     }
 
     /// This is a bean because [PageRoutes] embeds it in the HTML of the pages.
     @Bean
-    ShopView shopView() {
+    Supplier<ShopView> shopView() {
         return view;
     }
 
     @Operation(summary = "Get the terms of sale")
     @SecurityRequirements
     @GetMapping("/api/shop/terms")
-    LegalTextView terms(@RequestParam(required = false) @Nullable String version) {
-        return viewOf(terms, version);
+    Mono<LegalTextView> terms(@RequestParam(required = false) @Nullable String version) {
+        return viewOf("TERMS", settings.get().texts().terms(), terms, version);
     }
 
     @Operation(summary = "Get the privacy policy")
     @SecurityRequirements
     @GetMapping("/api/shop/privacy")
-    LegalTextView privacy(@RequestParam(required = false) @Nullable String version) {
-        return viewOf(privacy, version);
+    Mono<LegalTextView> privacy(@RequestParam(required = false) @Nullable String version) {
+        return viewOf("PRIVACY", settings.get().texts().privacy(), privacy, version);
     }
 
+    @Operation(summary = "Get the shop's logo or the picture of its first page")
+    @SecurityRequirements
+    @GetMapping(
+            path = Look.PICTURES + "{name}",
+            produces = {MediaType.IMAGE_JPEG_VALUE, MediaType.IMAGE_PNG_VALUE})
+    Mono<ResponseEntity<byte[]>> picture(@PathVariable String name) {
+        return published
+                .picture(name)
+                .map(picture ->
+                        ResponseEntity.ok()
+                                .cacheControl(FOREVER)
+                                .contentType(MediaType.parseMediaType(picture.type()))
+                                .body(picture.content()));
+    }
+
+    private static String inForce(@Nullable LegalText text, LegalFiles files) {
+        return text == null ? files.current() : text.version();
+    }
+
+    /// The versions that were published in the console come before those of the files.
+    ///
+    /// @param text null if none was published in the console
     /// @param wanted null for the version in force
-    private static LegalTextView viewOf(LegalText text, @Nullable String wanted) {
-        var version = wanted == null ? text.current() : wanted;
-        var translations = text.versions().get(version);
-        if (translations == null) {
-            throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+    private Mono<LegalTextView> viewOf(
+            String section, @Nullable LegalText text, LegalFiles files, @Nullable String wanted) {
+        var version = wanted == null ? inForce(text, files) : wanted;
+        List<String> versions = new ArrayList<>();
+        var wording = Mono.justOrEmpty(files.versions().get(version));
+        if (text != null) {
+            versions.add(text.version());
+            versions.addAll(text.earlierVersions());
+            if (versions.contains(version)) {
+                wording =
+                        version.equals(text.version())
+                                ? Mono.just(text.text())
+                                : published.text(section, version);
+            }
         }
-        return new LegalTextView(
-                version, List.copyOf(text.versions().descendingKeySet()), translations);
+        versions.addAll(files.versions().descendingKeySet());
+        return wording.map(it -> new LegalTextView(version, versions, it))
+                .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
     /// @param versions newest first
-    record LegalTextView(String version, List<String> versions, LegalText.Translations text) {}
+    record LegalTextView(String version, List<String> versions, Translations text) {}
 }

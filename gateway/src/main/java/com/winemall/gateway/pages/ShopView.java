@@ -1,14 +1,23 @@
 package com.winemall.gateway.pages;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.Merchant;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.ShopSettings;
+import com.winemall.settings.Translations;
 import com.winemall.settings.Trial;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Who sells, and under which terms.
 ///
+/// @param name the seller's legal name
+/// @param shopName what customers call the shop
+/// @param logo the path of the logo
+/// @param accent the merchant's colour as `#rrggbb`
+/// @param colours the CSS custom properties that follow from `accent`, adjusted for contrast
+/// @param intro a few lines for the first page
+/// @param picture the path of a picture for the first page
+/// @param open false until the merchant has opened the shop
+/// @param zone the time zone in which the pages show times
 /// @param country the seller's country, in two letters; the pages mention Korean rules only if it
 ///   is Korea
 /// @param withdrawalDays the number of days within which a customer can give wine back
@@ -32,15 +41,20 @@ record ShopView(
         int currencyDigits,
         boolean trial,
         String terms,
-        String privacy) {
+        String privacy,
+        String shopName,
+        @Nullable String logo,
+        @Nullable String accent,
+        @Nullable Map<String, String> colours,
+        @Nullable Translations intro,
+        @Nullable String picture,
+        boolean open,
+        String zone) {
 
-    static ShopView of(
-            Merchant merchant,
-            ConsumerLaw law,
-            ShopCurrency currency,
-            Trial trial,
-            String terms,
-            String privacy) {
+    static ShopView of(ShopSettings settings, Trial trial, String terms, String privacy) {
+        var merchant = settings.merchant();
+        var region = settings.region();
+        var look = settings.look();
         return new ShopView(
                 merchant.name(),
                 merchant.representative(),
@@ -49,12 +63,20 @@ record ShopView(
                 merchant.email(),
                 merchant.businessNumber(),
                 merchant.mailOrderNumber(),
-                law.country(),
-                law.withdrawalDays(),
-                currency.currency().getCurrencyCode(),
-                currency.digits(),
+                region.country(),
+                region.withdrawalDays(),
+                region.currency().getCurrencyCode(),
+                settings.currency().digits(),
                 trial.trial(),
                 terms,
-                privacy);
+                privacy,
+                look.name(),
+                look.logoPath(),
+                look.accent(),
+                look.accent() == null ? null : look.palette().customProperties(),
+                look.intro(),
+                look.picturePath(),
+                settings.opening().open(),
+                region.zone().getId());
     }
 }

@@ -5,6 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.server.ServerWebExchange;
@@ -34,6 +35,13 @@ class ErrorHandler implements ErrorWebExceptionHandler {
             var problem = GatewayProblem.of(response.getStatusCode());
             exchange.getResponse().getHeaders().addAll(response.getHeaders());
             return problems.write(exchange, problem, problem.title);
+        }
+        if (failure instanceof ErrorResponse response
+                && response.getStatusCode() == HttpStatus.SERVICE_UNAVAILABLE) {
+            return problems.write(
+                    exchange,
+                    GatewayProblem.SERVICE_UNAVAILABLE,
+                    "The service that has this file does not answer; try again");
         }
         log.atError()
                 .addKeyValue("traceId", RequestTrace.of(exchange).id())

@@ -48,28 +48,40 @@ class Routes {
     RouteLocator routeLocator() {
         add(ORDER_SERVICE, LIVE, "/api/orders/live", "/api/live");
         add(ORDER_ORCHESTRATOR, ORDINARY, "/api/orders/*/timeline");
-        add(ORDER_SERVICE, PAYMENT, "/api/orders/*/payment", "/api/orders/*/payment-*");
+        add(
+                ORDER_SERVICE,
+                PAYMENT,
+                "/api/orders/*/payment",
+                "/api/orders/*/payment-*",
+                "/api/orders/*/deadline");
         add(ORDER_SERVICE, PAYMENT, "/api/payments/notifications");
-        add(ORDER_SERVICE, EXPORT, "/api/payments/statement");
+        add(ORDER_SERVICE, EXPORT, "/api/payments/statement", "/api/reports/**");
         add(ORDER_SERVICE, ORDINARY, "/api/payments/**");
         add(ORDER_SERVICE, WAITING, PreferWait::isIn, "/api/orders");
         add(ORDER_SERVICE, EXPORT, Routes::isForFile, "/api/orders");
         add(ORDER_SERVICE, ORDINARY, "/api/orders/**", "/api/stores/**");
         add(ORDER_SERVICE, ORDINARY, "/api/fulfilment", "/api/pickups", "/api/withdrawals/**");
         add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers", "/api/closure");
-        add(ORDER_SERVICE, OPERATIONS, "/api/shipments/imports");
+        add(ORDER_SERVICE, ORDINARY, "/api/settings/**");
+        add(ORDER_SERVICE, OPERATIONS, "/api/shipments/imports/**");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/open", EVENT + "/close");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/pause", EVENT + "/resume");
         add(ORDER_SERVICE, ENTRY, EVENT + "/entries");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**");
+        add(NOTIFICATION_SERVICE, ORDINARY, EVENT + "/reminder", "/api/release-reminders");
+        add(NOTIFICATION_SERVICE, OPERATIONS, "/api/announcements/**");
         add(ORDER_SERVICE, ORDINARY, "/api/events/**", "/api/allocations/**");
+        add(NOTIFICATION_SERVICE, ORDINARY, "/api/opening/mail");
+        add(USER_SERVICE, OPERATIONS, "/api/opening/identification");
+        add(ORDER_SERVICE, OPERATIONS, "/api/opening/**");
         add(COUPON_SERVICE, ORDINARY, "/api/customers/*/claims");
+        add(ORDER_SERVICE, OPERATIONS, "/api/customers/directory");
         add(ORDER_SERVICE, ORDINARY, "/api/customers/**", "/api/today");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/products/*/restock-subscription");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/restock-subscriptions/**");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/notifications/**", "/api/ses/notifications");
         add(PRODUCT_SERVICE, EXPORT, Routes::isForFile, "/api/products");
-        add(PRODUCT_SERVICE, OPERATIONS, "/api/products/imports");
+        add(PRODUCT_SERVICE, EXPORT, Routes::isPost, "/api/products/imports/**");
         add(PRODUCT_SERVICE, ORDINARY, "/api/products/**", "/api/factory/**");
         add(PRODUCT_SERVICE, ORDINARY, "/api/replenishments/**");
         add(COUPON_SERVICE, ENTRY, Routes::isPost, "/api/coupon-campaigns/*/claims");
@@ -77,9 +89,16 @@ class Routes {
         add(USER_SERVICE, CREDENTIALS, Routes::isPost, "/api/users");
         add(USER_SERVICE, CREDENTIALS, "/api/auth/**");
         add(USER_SERVICE, CREDENTIALS, SESSION);
-        add(USER_SERVICE, ORDINARY, "/api/login-providers");
+        add(USER_SERVICE, ORDINARY, "/api/login-providers", "/api/advertising/unsubscribe");
+        add(USER_SERVICE, OPERATIONS, "/api/customer-groups/**");
+        add(USER_SERVICE, EXPORT, "/api/users/imports/**");
         add(USER_SERVICE, ORDINARY, "/api/users/**", "/api/staff/**", "/.well-known/jwks.json");
-        add(ORDER_ORCHESTRATOR, OPERATIONS, "/api/sagas/**", "/api/dead-letters/**");
+        add(
+                ORDER_ORCHESTRATOR,
+                OPERATIONS,
+                "/api/sagas/**",
+                "/api/dead-letters/**",
+                "/api/databases/**");
         add(ORDER_ORCHESTRATOR, AUDIT, "/api/audit/**");
         for (var service : UpstreamService.values()) {
             add(service, DOCUMENTS, "/docs/api/" + service.label());

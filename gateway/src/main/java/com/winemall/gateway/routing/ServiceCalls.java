@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import java.net.URI;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -69,12 +70,19 @@ public class ServiceCalls {
                                                 .defaultIfEmpty("")
                                                 .map(text ->
                                                         new Response(
-                                                                response.status().code(), text)))
+                                                                response.status().code(),
+                                                                response.responseHeaders()
+                                                                        .get(
+                                                                                HttpHeaderNames
+                                                                                        .RETRY_AFTER),
+                                                                text)))
                                 .timeout(settings.timeout(upstream.profile())));
     }
 
     /// What a service has answered.
-    public record Response(int status, String body) {
+    ///
+    /// @param retryAfter the header `Retry-After` in seconds; null if the answer has none
+    public record Response(int status, @Nullable String retryAfter, String body) {
 
         public boolean isOk() {
             return status == HttpStatus.OK.value();

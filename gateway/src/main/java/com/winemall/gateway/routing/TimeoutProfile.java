@@ -8,7 +8,9 @@ public enum TimeoutProfile {
     CREDENTIALS,
     /// Waits for the payment provider and for the stock to be committed.
     PAYMENT,
-    /// Entering a sale or claiming a coupon, which thousands of customers do at the same time.
+    /// Entering a sale or claiming a coupon, which thousands of customers do at the same time. A
+    /// batch that takes longer costs all waiting entries their place in the queue, so the timeout
+    /// has to be longer than a busy service needs.
     ENTRY,
     /// Requests with `Prefer: wait`. The seconds that the client asks for are added to the timeout.
     WAITING,
@@ -16,7 +18,7 @@ public enum TimeoutProfile {
     OPERATIONS,
     AUDIT,
     /// Downloads of files with any number of rows, which take as long as the client needs to read
-    /// them.
+    /// them, and uploads of lists with thousands of wines.
     EXPORT,
     /// OpenAPI documents, which a service generates on the first request.
     DOCUMENTS,

@@ -22,7 +22,7 @@ enum Resource {
     enum Audience {
         ALL,
         MEMBERS,
-        /// All visitors, or only adults and staff if `winemall.shop.adult-check` is `ACCESS`.
+        /// All visitors, or only adults and staff if the age check is `ACCESS`.
         CATALOGUE
     }
 

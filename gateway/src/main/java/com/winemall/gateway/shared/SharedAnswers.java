@@ -6,14 +6,13 @@ import com.winemall.gateway.authentication.AccessToken;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
-import com.winemall.tokens.AdultsOnly;
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.CurrentSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -42,14 +41,11 @@ public class SharedAnswers {
             Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(RECENT).build();
     private final Semaphore unknownCalls = new Semaphore(UNKNOWN_CALLS_MAX);
     private final ServiceCalls calls;
-    private final boolean isForAdults;
+    private final CurrentSettings settings;
 
-    @ConfigurationProperties("winemall.shop")
-    record AgeSettings(@DefaultValue("OFF") AdultsOnly adultCheck) {}
-
-    SharedAnswers(ServiceCalls calls, AgeSettings age) {
+    SharedAnswers(ServiceCalls calls, CurrentSettings settings) {
         this.calls = calls;
-        this.isForAdults = age.adultCheck() == AdultsOnly.ACCESS;
+        this.settings = settings;
     }
 
     /// Whether the answer at this path is shared, and this reader may have it.
@@ -87,7 +83,7 @@ public class SharedAnswers {
         return switch (resource.audience) {
             case ALL -> false;
             case MEMBERS -> true;
-            case CATALOGUE -> isForAdults;
+            case CATALOGUE -> settings.get().age().adultCheck() == AdultsOnly.ACCESS;
         };
     }
 

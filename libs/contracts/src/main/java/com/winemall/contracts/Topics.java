@@ -5,6 +5,7 @@ import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductEvent;
@@ -22,6 +23,9 @@ public final class Topics {
     public static final Topic<EntryDecided> ORDER_ENTRIES =
             Topic.of("order.entries", EntryDecided.class);
     public static final Topic<QueueEvent> ORDER_QUEUES = Topic.of("order.queues", QueueEvent.class);
+    public static final Topic<SettingsChanged> ORDER_SETTINGS =
+            Topic.of("order.settings", SettingsChanged.class);
+
     public static final Topic<OrderOutcome> ORDER_OUTCOMES =
             Topic.of("order.outcomes", OrderOutcome.class);
     public static final Topic<OrderReply> ORDER_REPLIES =
@@ -52,6 +56,7 @@ public final class Topics {
                     ORDER_EVENTS,
                     ORDER_ENTRIES,
                     ORDER_QUEUES,
+                    ORDER_SETTINGS,
                     ORDER_OUTCOMES,
                     ORDER_REPLIES,
                     PRODUCT_COMMANDS,

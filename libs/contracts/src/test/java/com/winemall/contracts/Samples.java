@@ -7,6 +7,7 @@ import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
 import com.winemall.contracts.order.EntryDecided;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -18,6 +19,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
@@ -32,6 +34,7 @@ import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.contracts.order.QueueEvent.WishNotGranted;
+import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -39,8 +42,10 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.AdResumptionRequested;
 import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
@@ -52,6 +57,7 @@ import com.winemall.contracts.product.StockCommand.ReduceStock;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
@@ -70,6 +76,9 @@ import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
+import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.Contact;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
@@ -124,6 +133,8 @@ final class Samples {
             List.of(
                     new PricedLine(MARGAUX, MARGAUX_NAME, 450_000, 2),
                     new PricedLine(CHABLIS, "Chablis \"Les Clos\"", 89_000, 1));
+    private static final LocalizedText TITLE =
+            new LocalizedText(MARGAUX_NAME, "Château Margaux 2015");
     private static final Shortage ONE_LEFT = new Shortage(MARGAUX, MARGAUX_NAME, 2, 1);
     private static final Shortage NO_SUCH_WINE = new Shortage(CHABLIS, null, 1, 0);
 
@@ -137,8 +148,11 @@ final class Samples {
         var samples = new Samples();
         samples.orders();
         samples.stock();
+        samples.titles();
         samples.coupons();
+        samples.concessions();
         samples.members();
+        samples.settings();
         return samples.byGoldenFile;
     }
 
@@ -228,6 +242,7 @@ final class Samples {
                                 new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
                                 false,
                                 "2026-01-01",
+                                null,
                                 null)));
         add(
                 Topics.ORDER_EVENTS,
@@ -240,7 +255,8 @@ final class Samples {
                                 null,
                                 true,
                                 null,
-                                "1 Sejong-daero, Seoul 04524")));
+                                "1 Sejong-daero, Seoul 04524",
+                                null)));
         add(Topics.ORDER_EVENTS, "bare", paid(null));
         add(Topics.ORDER_EVENTS, new PaymentTimedOut(ORDER, 4, LATER));
         add(
@@ -262,7 +278,9 @@ final class Samples {
                         List.of(new PricedLine(CHABLIS, "Chablis \"Les Clos\"", 89_000, 1)),
                         LEFT,
                         850_000,
-                        AT));
+                        AT,
+                        null,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
@@ -280,17 +298,65 @@ final class Samples {
                         List.of(
                                 new Parcel(
                                         "5812-0034-7719", "https://carrier.example/581200347719"),
-                                new Parcel("5812-0034-7720", null))));
+                                new Parcel("5812-0034-7720", null)),
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 "bare",
                 new OrderShipped(
-                        ORDER, 6, CUSTOMER, "CJ Logistics", "5812-0034-7719", AT, null, null));
+                        ORDER,
+                        6,
+                        CUSTOMER,
+                        "CJ Logistics",
+                        "5812-0034-7719",
+                        AT,
+                        null,
+                        null,
+                        null));
         add(Topics.ORDER_EVENTS, new AddressChanged(ORDER, 6, CUSTOMER, true, AT, null));
         add(
                 Topics.ORDER_EVENTS,
                 "address",
                 new AddressChanged(ORDER, 6, CUSTOMER, true, AT, "1 Sejong-daero, Seoul 04524"));
+        add(
+                Topics.ORDER_EVENTS,
+                "cases",
+                new OrderReduced(
+                        ORDER,
+                        6,
+                        CUSTOMER,
+                        List.of(new PricedLine(MARGAUX, "Margaux", 600_000, 1, null, 6)),
+                        List.of(new ReducedLine(MARGAUX, 2, 0, 6)),
+                        1_200_000,
+                        AT,
+                        null,
+                        null));
+        add(
+                Topics.ORDER_QUEUES,
+                "cases",
+                new AllocationOffered(
+                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6, null, null));
+        add(
+                Topics.ORDER_QUEUES,
+                "cases",
+                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, 6));
+        var returned = new PricedLine(MARGAUX, "Margaux", 600_000, 1);
+        add(Topics.ORDER_EVENTS, new OrderEvent.DeliveryWithdrawn(ORDER, 7, CUSTOMER, AT));
+        add(Topics.ORDER_EVENTS, new OrderEvent.ReadinessWithdrawn(ORDER, 7, CUSTOMER, AT));
+        add(
+                Topics.ORDER_EVENTS,
+                new OrderEvent.OrderAddedToBox(ORDER, 7, CUSTOMER, new OrderId(id(60)), AT));
+        add(
+                Topics.ORDER_EVENTS,
+                new OrderEvent.WithdrawalRequested(ORDER, 7, CUSTOMER, returned, AT));
+        add(
+                Topics.ORDER_EVENTS,
+                new OrderEvent.WithdrawalEnded(
+                        ORDER, 7, CUSTOMER, returned, true, "It was opened.", AT));
+        add(
+                Topics.ORDER_EVENTS,
+                "bare",
+                new OrderEvent.WithdrawalEnded(ORDER, 7, CUSTOMER, returned, false, null, AT));
         add(Topics.ORDER_EVENTS, new ShipmentWithdrawn(ORDER, 7, CUSTOMER, AT));
         add(Topics.ORDER_EVENTS, new OrderDelivered(ORDER, 7, CUSTOMER, AT));
         add(
@@ -304,11 +370,13 @@ final class Samples {
                         new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
                         new LocalizedText("매일 10시부터 20시까지", "daily from 10 to 20"),
                         AT,
-                        AT));
+                        AT,
+                        null));
         add(Topics.ORDER_EVENTS, new OrderCollected(ORDER, 7, CUSTOMER, AT));
         add(
                 Topics.ORDER_EVENTS,
-                new OrderRefunded(ORDER, 8, CUSTOMER, 939_000, AT, null, null, null));
+                new OrderRefunded(
+                        ORDER, 8, CUSTOMER, 939_000, AT, null, null, null, null, null, null, null));
         add(
                 Topics.ORDER_EVENTS,
                 "settled",
@@ -320,7 +388,11 @@ final class Samples {
                         AT,
                         "Bank transfer",
                         "We are sorry about the cork",
-                        true));
+                        true,
+                        null,
+                        null,
+                        null,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 new RefundFailed(ORDER, 9, 939_000, "expired_or_canceled_card", true, AT));
@@ -336,17 +408,20 @@ final class Samples {
                 "bare",
                 new EntryDecided(EVENT, CUSTOMER, "SOLD_OUT", null, null, AT));
 
-        add(Topics.ORDER_QUEUES, new EventCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT));
-        add(Topics.ORDER_QUEUES, new QueueJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT));
-        add(Topics.ORDER_QUEUES, new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT));
         add(
                 Topics.ORDER_QUEUES,
-                new AllocationOffered(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT));
+                new EventCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
+        add(Topics.ORDER_QUEUES, new QueueJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, null));
+        add(Topics.ORDER_QUEUES, new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
                 Topics.ORDER_QUEUES,
-                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT));
-        add(Topics.ORDER_QUEUES, new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT));
-        add(Topics.ORDER_QUEUES, new WishNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT));
+                new AllocationOffered(
+                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, null, null, null));
+        add(
+                Topics.ORDER_QUEUES,
+                new AllocationEnding(EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, null, null));
+        add(Topics.ORDER_QUEUES, new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
+        add(Topics.ORDER_QUEUES, new WishNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
 
         add(
                 Topics.ORDER_OUTCOMES,
@@ -360,15 +435,26 @@ final class Samples {
                         50_000,
                         939_000,
                         false,
-                        LATER));
+                        LATER,
+                        null));
         add(
                 Topics.ORDER_OUTCOMES,
                 "bare",
                 new OrderCompleted(
-                        ORDER, 3, CUSTOMER, PRICED_LINES, null, 989_000, 0, 989_000, true, LATER));
+                        ORDER,
+                        3,
+                        CUSTOMER,
+                        PRICED_LINES,
+                        null,
+                        989_000,
+                        0,
+                        989_000,
+                        true,
+                        LATER,
+                        null));
         add(
                 Topics.ORDER_OUTCOMES,
-                new OrderAwaitingStock(ORDER, 2, CUSTOMER, MARGAUX, MARGAUX_NAME, 7, LATER));
+                new OrderAwaitingStock(ORDER, 2, CUSTOMER, MARGAUX, MARGAUX_NAME, 7, LATER, null));
         add(Topics.ORDER_OUTCOMES, new OrderStockCommitted(ORDER, 5, CUSTOMER));
         add(Topics.ORDER_OUTCOMES, new OrderStockReduced(ORDER, 5, CUSTOMER, 6));
         add(
@@ -409,7 +495,8 @@ final class Samples {
                         AT));
 
         add(Topics.ORDER_REPLIES, new StockEarmarked(EARMARK, EVENT, 120));
-        add(Topics.ORDER_REPLIES, new StockAllotted(ALLOTMENT, EVENT, 500, 390_000));
+        add(Topics.ORDER_REPLIES, new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, null));
+        add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, EVENT, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, EVENT, 500, 120));
         add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, EVENT, 38));
         add(Topics.ORDER_REPLIES, "heir", new AllotmentReturned(ALLOTMENT, EVENT, 38, 138));
@@ -459,8 +546,11 @@ final class Samples {
         add(
                 Topics.PRODUCT_COMMANDS,
                 "heir",
-                new ReturnAllotment(ALLOTMENT, EVENT, new EventId(id(15))));
-        add(Topics.PRODUCT_COMMANDS, new ExtendHold(EXTENSION, ORDER, LINES, LATER));
+                new ReturnAllotment(ALLOTMENT, EVENT, new EventId(id(15)), null));
+        add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, EVENT, null, 2));
+        add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, EVENT, 12, 2, "Dropped"));
+        add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, EVENT, 12, 0, null));
+        add(Topics.PRODUCT_COMMANDS, new ExtendHold(EXTENSION, ORDER, LINES, LATER, null));
 
         add(
                 Topics.ORCHESTRATOR_REPLIES,
@@ -478,15 +568,16 @@ final class Samples {
                 new StockRejected(CHECK_STOCK, ORDER, CancelReason.OVERDUE, List.of()));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new StockAwaited(CHECK_STOCK, ORDER, MARGAUX, MARGAUX_NAME, 7, LATER));
+                new StockAwaited(CHECK_STOCK, ORDER, MARGAUX, MARGAUX_NAME, 7, LATER, null));
         add(Topics.ORCHESTRATOR_REPLIES, new StockCommitted(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReduced(REDUCE_STOCK, ORDER, 6));
         add(Topics.ORCHESTRATOR_REPLIES, new StockLost(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReleased(UNDO_CHECK_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReturned(UNDO_COMMIT_STOCK, ORDER));
 
+        add(Topics.PRODUCT_EVENTS, new ProductEvent.PackSizeChanged(MARGAUX, 1, 6));
         add(Topics.PRODUCT_EVENTS, new StockDepleted(MARGAUX, 11, MARGAUX_NAME, AT));
-        add(Topics.PRODUCT_EVENTS, new StockReplenished(MARGAUX, 12, MARGAUX_NAME, 60, AT));
+        add(Topics.PRODUCT_EVENTS, new StockReplenished(MARGAUX, 12, MARGAUX_NAME, 60, AT, null));
         add(
                 Topics.PRODUCT_EVENTS,
                 new ReplenishmentFailed(
@@ -498,7 +589,8 @@ final class Samples {
                         5,
                         "503 from the factory",
                         "stock@winemall.example",
-                        AT));
+                        AT,
+                        null));
         add(
                 Topics.PRODUCT_EVENTS,
                 "bare",
@@ -511,17 +603,222 @@ final class Samples {
                         5,
                         "503 from the factory",
                         null,
-                        AT));
+                        AT,
+                        null));
         add(
                 Topics.PRODUCT_EVENTS,
-                new AdSuspensionRequested(MARGAUX, 11, MARGAUX_NAME, "ads@winemall.example", AT));
+                new AdSuspensionRequested(
+                        MARGAUX, 11, MARGAUX_NAME, "ads@winemall.example", AT, null));
         add(
                 Topics.PRODUCT_EVENTS,
-                new AdResumptionRequested(MARGAUX, 12, MARGAUX_NAME, "ads@winemall.example", AT));
+                new AdResumptionRequested(
+                        MARGAUX, 12, MARGAUX_NAME, "ads@winemall.example", AT, null));
 
         add(
                 Topics.PRODUCT_REPLENISHMENTS,
                 new RequestReplenishment(REPLENISHMENT, MARGAUX, 60, AT));
+    }
+
+    /// The messages that name a wine, with its title in both languages.
+    private void titles() {
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new EventCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new QueueJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, TITLE));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, TITLE));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new AllocationOffered(
+                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, TITLE, null, null, null));
+        add(
+                Topics.ORDER_QUEUES,
+                "described",
+                new AllocationOffered(
+                        EVENT,
+                        CUSTOMER,
+                        61,
+                        "12월 배정",
+                        3,
+                        29_000,
+                        AT,
+                        AT,
+                        TITLE,
+                        null,
+                        MARGAUX,
+                        "A great year."));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new AllocationEnding(
+                        EVENT, CUSTOMER, 61, "12월 배정", 3, 29_000, AT, AT, TITLE, null));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
+        add(
+                Topics.ORDER_QUEUES,
+                "titled",
+                new WishNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
+        add(
+                Topics.ORDER_REPLIES,
+                "titled",
+                new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, TITLE));
+        add(
+                Topics.ORDER_OUTCOMES,
+                "titled",
+                new OrderAwaitingStock(
+                        ORDER, 2, CUSTOMER, MARGAUX, TITLE.en(), 7, LATER, TITLE.ko()));
+        add(
+                Topics.ORCHESTRATOR_REPLIES,
+                "titled",
+                new StockAwaited(CHECK_STOCK, ORDER, MARGAUX, TITLE.en(), 7, LATER, TITLE.ko()));
+        add(
+                Topics.ORCHESTRATOR_REPLIES,
+                "titled",
+                new StockRejected(
+                        CHECK_STOCK,
+                        ORDER,
+                        CancelReason.STOCK_OUT,
+                        List.of(new Shortage(MARGAUX, TITLE.en(), 2, 1, TITLE.ko()))));
+        add(
+                Topics.PRODUCT_EVENTS,
+                "titled",
+                new StockReplenished(MARGAUX, 12, TITLE.en(), 60, AT, TITLE.ko()));
+        add(
+                Topics.PRODUCT_EVENTS,
+                "titled",
+                new ReplenishmentFailed(
+                        MARGAUX,
+                        13,
+                        REPLENISHMENT,
+                        TITLE.en(),
+                        60,
+                        5,
+                        "503 from the factory",
+                        null,
+                        AT,
+                        TITLE.ko()));
+        add(
+                Topics.PRODUCT_EVENTS,
+                "titled",
+                new AdSuspensionRequested(
+                        MARGAUX, 11, TITLE.en(), "ads@winemall.example", AT, TITLE.ko()));
+        add(
+                Topics.PRODUCT_EVENTS,
+                "titled",
+                new AdResumptionRequested(
+                        MARGAUX, 12, TITLE.en(), "ads@winemall.example", AT, TITLE.ko()));
+        add(
+                Topics.ORDER_EVENTS,
+                "titled",
+                new OrderShipped(
+                        ORDER,
+                        6,
+                        CUSTOMER,
+                        "CJ Logistics",
+                        "5812-0034-7719",
+                        AT,
+                        null,
+                        null,
+                        List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 2, TITLE.ko()))));
+        add(
+                Topics.ORDER_EVENTS,
+                "titled",
+                new OrderRefunded(
+                        ORDER,
+                        8,
+                        CUSTOMER,
+                        939_000,
+                        AT,
+                        null,
+                        null,
+                        null,
+                        List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 2, TITLE.ko())),
+                        List.of(new PricedLine(MARGAUX, TITLE.en(), 450_000, 1, TITLE.ko())),
+                        null,
+                        null));
+    }
+
+    /// Messages about the minimum of a coupon, deductions, replacements, more time and chargebacks.
+    private void concessions() {
+        add(
+                Topics.ORCHESTRATOR_REPLIES,
+                "minimum",
+                new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, 300_000L));
+        add(
+                Topics.ORDER_OUTCOMES,
+                "minimum",
+                new OrderCompleted(
+                        ORDER,
+                        3,
+                        CUSTOMER,
+                        PRICED_LINES,
+                        COUPON,
+                        989_000,
+                        50_000,
+                        939_000,
+                        false,
+                        LATER,
+                        300_000L));
+        add(
+                Topics.ORDER_EVENTS,
+                "repriced",
+                new OrderReduced(
+                        ORDER,
+                        6,
+                        CUSTOMER,
+                        List.of(new PricedLine(CHABLIS, "Chablis \"Les Clos\"", 89_000, 1)),
+                        LEFT,
+                        850_000,
+                        AT,
+                        45_000L,
+                        true));
+        add(
+                Topics.ORDER_EVENTS,
+                "less",
+                new OrderRefunded(
+                        ORDER, 8, CUSTOMER, 939_000, AT, null, null, null, null, null, 45_000L,
+                        3_000L));
+        add(
+                Topics.ORDER_EVENTS,
+                "extended",
+                new OrderReady(
+                        ORDER,
+                        6,
+                        CUSTOMER,
+                        "012345",
+                        new LocalizedText("와인몰 서울", "WineMall Seoul"),
+                        new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
+                        new LocalizedText("매일 10시부터 20시까지", "daily from 10 to 20"),
+                        AT,
+                        AT,
+                        true));
+        add(
+                Topics.PRODUCT_COMMANDS,
+                "granted",
+                new ExtendHold(EXTENSION, ORDER, LINES, LATER, true));
+        add(
+                Topics.ORDER_EVENTS,
+                "replacement",
+                paid(
+                        new Purchase(
+                                PRICED_LINES,
+                                50_000,
+                                new LocalizedText("와인몰 서울", "WineMall Seoul"),
+                                new LocalizedText("서울시 중구 세종대로 1", "1 Sejong-daero, Seoul"),
+                                false,
+                                "2026-01-01",
+                                null,
+                                ORDER)));
+        add(Topics.ORDER_EVENTS, new PaymentChargedBack(ORDER, 10, 939_000, true, AT));
     }
 
     private void coupons() {
@@ -532,7 +829,7 @@ final class Samples {
         add(Topics.COUPON_COMMANDS, new ReturnCoupon(UNDO_APPLY_COUPON, ORDER, COUPON));
 
         add(Topics.ORCHESTRATOR_REPLIES, new CouponChecked(CHECK_COUPON, ORDER));
-        add(Topics.ORCHESTRATOR_REPLIES, new CouponRedeemed(APPLY_COUPON, ORDER, 50_000));
+        add(Topics.ORCHESTRATOR_REPLIES, new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 new CouponRejected(APPLY_COUPON, ORDER, CouponProblem.NOT_YOURS));
@@ -548,6 +845,12 @@ final class Samples {
         add(Topics.COUPON_EVENTS, new CouponQueueLeft(CAMPAIGN, CUSTOMER, 3, "봄맞이 할인", true, AT));
     }
 
+    private void settings() {
+        add(
+                Topics.ORDER_SETTINGS,
+                SettingsChanged.of(7, "{\"version\":7,\"vat\":{\"percent\":10}}"));
+    }
+
     private void members() {
         add(
                 Topics.USER_EVENTS,
@@ -556,8 +859,37 @@ final class Samples {
                 Topics.USER_EVENTS,
                 new CustomerChanged(
                         CUSTOMER, 2, "sommelier@example.com", "Kim Sommelier", "en", AT));
+        var membership =
+                new Membership(
+                        List.of(new CustomerGroupId(id(90))),
+                        true,
+                        new AdvertisingDecision(true, AT, true, "unsubscribeToken"));
+        add(
+                Topics.USER_EVENTS,
+                "membership",
+                new CustomerRegistered(
+                        CUSTOMER, 1, "sommelier@example.com", "김소믈리에", "ko", AT, membership));
+        add(
+                Topics.USER_EVENTS,
+                "membership",
+                new CustomerChanged(
+                        CUSTOMER,
+                        2,
+                        "sommelier@example.com",
+                        "Kim Sommelier",
+                        "en",
+                        AT,
+                        new Membership(List.of(), false, null)));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
         add(Topics.USER_EVENTS, new CustomerLeft(CUSTOMER, 4, AT));
+        add(
+                Topics.USER_EVENTS,
+                "contact",
+                new CustomerLeft(
+                        CUSTOMER,
+                        4,
+                        AT,
+                        new Contact("sommelier@example.com", "Kim Sommelier", "en")));
         links(Topics.USER_EVENTS);
         links(Topics.USER_LINKS);
     }
@@ -585,6 +917,10 @@ final class Samples {
         add(
                 topic,
                 new StaffInvited(CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
+        add(
+                topic,
+                new UserEvent.AccountClaimRequested(
+                        CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", AT));
     }
 
     private <M extends Message> void add(Topic<? super M> topic, M message) {

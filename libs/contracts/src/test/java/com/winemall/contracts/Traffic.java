@@ -11,6 +11,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -74,7 +75,10 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ShipmentWithdrawn.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about payment, shipment and pick-up.",
+                                    "Sends e-mails about payment, shipment, pick-up and withdrawals.",
+                                    OrderEvent.ReadinessWithdrawn.class,
+                                    OrderEvent.WithdrawalRequested.class,
+                                    OrderEvent.WithdrawalEnded.class,
                                     OrderPaid.class,
                                     AddressChanged.class,
                                     OrderShipped.class,
@@ -100,6 +104,18 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     "notification-service",
                                     "Sends e-mails about joining a queue, and about its end.",
                                     QueueEvent.class)),
+                    on(
+                            Topics.ORDER_SETTINGS,
+                            "The merchant's settings.",
+                            sends(
+                                    "order-service",
+                                    "Sends all saved sections after each change, and when it starts.",
+                                    SettingsChanged.class),
+                            keepsSettings("user-service"),
+                            keepsSettings("product-service"),
+                            keepsSettings("coupon-service"),
+                            keepsSettings("order-orchestrator"),
+                            keepsSettings("notification-service")),
                     on(
                             Topics.ORDER_OUTCOMES,
                             "Decisions of the saga.",
@@ -144,7 +160,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             receives(
                                     "notification-service",
                                     "Sends e-mails to subscribers, stock managers and ad managers.",
-                                    ProductEvent.class)),
+                                    ProductEvent.class),
+                            receives(
+                                    "order-service",
+                                    "Counts the bottles in the cases of a new order.",
+                                    ProductEvent.PackSizeChanged.class)),
                     on(
                             Topics.PRODUCT_REPLENISHMENTS,
                             "Requests to the factory that failed.",
@@ -200,13 +220,13 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     UserEvent.class),
                             receives(
                                     "notification-service",
-                                    "Stores the address and language for e-mails.",
+                                    "Stores the address, language, groups and consent for e-mails.",
                                     CustomerRegistered.class,
                                     CustomerChanged.class,
                                     CustomerLeft.class),
                             receives(
                                     "order-service",
-                                    "Cancels unpaid orders of customers who left, and ends their places in queues.",
+                                    "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed.",
                                     CustomerLeft.class),
                             receives(
                                     "coupon-service",
@@ -234,6 +254,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
 
     private static Party sends(String service, String why, Class<?>... messages) {
         return new Party(Action.SEND, service, why, List.of(messages));
+    }
+
+    private static Party keepsSettings(String service) {
+        return receives(
+                service, "Stores the newest version in its own database.", SettingsChanged.class);
     }
 
     private static Party receives(String service, String why, Class<?>... messages) {

@@ -69,9 +69,11 @@ class WireTest {
     void every_record_and_enum_is_part_of_a_message() {
         var said = Stream.concat(Vocabulary.messages().stream(), Vocabulary.parts().stream());
 
+        // Messages carry units and bottles as plain numbers.
+        var others = Stream.of(Topic.class, Units.class, Bottles.class);
+
         assertThat(recordsAndEnums())
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(said, Stream.of(Topic.class)).toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(said, others).toList());
     }
 
     @Test

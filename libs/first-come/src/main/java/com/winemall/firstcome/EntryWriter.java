@@ -40,6 +40,8 @@ class EntryWriter implements CommitOwner {
     /// The code of people who left the queue because there will be too few units for them.
     private static final String UNSERVED = "unserved";
 
+    private static final String SOLD_OUT = "SOLD_OUT";
+
     private final JdbcPools pools;
     private final JdbcAdmissions admissions;
     private final PoolScripts scripts;
@@ -179,7 +181,7 @@ class EntryWriter implements CommitOwner {
             if (other != null && !other.equals(ticket)) {
                 refuse(entry, "ALREADY_IN");
             } else if (pool.taken() + units > pool.quantity()) {
-                refuse(entry, "SOLD_OUT");
+                refuse(entry, SOLD_OUT);
             } else {
                 takenUnits.put(pool.poolId(), units);
                 admitted.put(ticket, entry);
@@ -255,6 +257,13 @@ class EntryWriter implements CommitOwner {
             notifyOwner(inState(AdmissionState.LEFT, row -> row.code() == null), owner::left);
             notifyOwner(
                     inState(AdmissionState.LEFT, row -> UNSERVED.equals(row.code())),
+                    owner::unserved);
+            // The pool has shrunk while Redis served these people. They wait for no answer, so they
+            // have to be told.
+            notifyOwner(
+                    inState(
+                            AdmissionState.REFUSED,
+                            row -> SOLD_OUT.equals(row.code()) && row.admission().fromQueue()),
                     owner::unserved);
             // Redis still counts the units of refused admissions as held, so their pools are
             // reconciled.

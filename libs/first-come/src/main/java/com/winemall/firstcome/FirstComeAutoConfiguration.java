@@ -1,9 +1,12 @@
 package com.winemall.firstcome;
 
 import com.winemall.starter.ServiceAutoConfiguration;
+import com.winemall.starter.database.ServerClock;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.resource.Delay;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -11,6 +14,8 @@ import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderC
 import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.data.redis.core.RedisCallback;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /// Provides pools to a service that has a [PoolOwner].
 @AutoConfiguration(
@@ -30,9 +35,11 @@ import org.springframework.context.annotation.Import;
     EntryWriter.class,
     JdbcAdmissions.class,
     JdbcPools.class,
+    LostAdmissions.class,
     Lotteries.class,
     PoolAudits.class,
     PoolReconciler.class,
+    PoolRepair.class,
     PoolScripts.class,
     Pools.class,
     QueueGauge.class,
@@ -42,6 +49,14 @@ import org.springframework.context.annotation.Import;
 public class FirstComeAutoConfiguration {
 
     private static final Duration RECONNECT_DELAY = Duration.ofMillis(500);
+
+    /// Pools open and close by the clock of Redis.
+    @Bean
+    ServerClock redisClock(StringRedisTemplate redis) {
+        RedisCallback<Long> millis = connection -> connection.serverCommands().time();
+        return new ServerClock(
+                "Redis", () -> Instant.ofEpochMilli(Objects.requireNonNull(redis.execute(millis))));
+    }
 
     /// A request fails at once while Redis is down.
     @Bean

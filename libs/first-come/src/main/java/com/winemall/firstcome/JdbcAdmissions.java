@@ -209,6 +209,15 @@ class JdbcAdmissions {
                 .single();
     }
 
+    /// Returns what [#last] would be if no ticket and no number were left out.
+    Last counts(UUID poolId) {
+        return jdbc.sql(
+                        "select count(*) as tickets, count(number) as numbers from place where pool_id = :id")
+                .param("id", poolId)
+                .query((row, _) -> new Last(row.getLong("tickets"), row.getLong("numbers")))
+                .single();
+    }
+
     List<UnsyncedEnd> unsynced(UUID poolId, int limit) {
         return jdbc.sql(
                         """

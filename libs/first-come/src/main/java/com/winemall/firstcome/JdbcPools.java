@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The tables `pool` and `pool_second`.
+/// The tables `pool`, `pool_second` and `pool_total`.
 class JdbcPools {
 
     private static final String COLUMNS =
@@ -130,6 +130,19 @@ class JdbcPools {
                 .update();
     }
 
+    /// @return whether the pool was not closed, and had that many free units
+    boolean shrink(UUID poolId, long units) {
+        return jdbc.sql(
+                                """
+                                update pool set quantity = quantity - :units
+                                where pool_id = :id and state in ('OPEN', 'PAUSED') and taken <= quantity - :units
+                                """)
+                        .param("id", poolId)
+                        .param("units", units)
+                        .update()
+                == 1;
+    }
+
     /// @param units newly admitted, or negative if given back
     void take(UUID poolId, long units) {
         jdbc.sql("update pool set taken = taken + :units where pool_id = :id")
@@ -196,6 +209,45 @@ class JdbcPools {
                         """)
                 .param("id", poolId)
                 .update();
+    }
+
+    /// Deletes old counters of settled pools, and adds them to the totals of their pools.
+    ///
+    /// @return how many were deleted
+    int sumUpCounts(Instant before, int max) {
+        return jdbc.sql(
+                        """
+                        with old as (
+                            delete from pool_second
+                            where ctid = any(array(
+                                select second.ctid from pool_second second join pool using (pool_id)
+                                where state = 'SETTLED' and at < :before
+                                limit :max
+                                for update of second skip locked))
+                            returning pool_id, code, count),
+                        summed as (
+                            insert into pool_total (pool_id, code, count)
+                            select pool_id, code, sum(count) from old
+                            group by pool_id, code
+                            order by pool_id, code
+                            on conflict (pool_id, code) do update set count = pool_total.count + excluded.count)
+                        select count(*) from old
+                        """)
+                .param("before", utc(before))
+                .param("max", max)
+                .query(Integer.class)
+                .single();
+    }
+
+    /// Returns the sums of the counters that [#sumUpCounts] has deleted, by their code.
+    Map<String, Long> earlierTotals(UUID poolId) {
+        return jdbc
+                .sql("select code, count from pool_total where pool_id = :id")
+                .param("id", poolId)
+                .query((row, _) -> Map.entry(row.getString("code"), row.getLong("count")))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     List<SecondCount> counts(UUID poolId) {

@@ -24,6 +24,19 @@ public interface PoolOwner {
     /// than can still become free.
     void unserved(List<Admission> admissions);
 
+    /// Returns whether a person whose confirmed admission the database has lost is admitted again,
+    /// if there are still enough units. That is safe only if no other service has worked on what
+    /// the admission stood for. A preview asks this outside any transaction.
+    default boolean admitsAgainAfterLoss() {
+        return false;
+    }
+
+    /// These people were told that they are admitted, but the database has lost that, and they are
+    /// not admitted again. Their numbers are never given to other people.
+    default void lost(List<Admission> admissions) {
+        unserved(admissions);
+    }
+
     /// The queue has moved. Not part of a transaction, and not repeated if it fails.
     ///
     /// @param head the first people in the queue, in order

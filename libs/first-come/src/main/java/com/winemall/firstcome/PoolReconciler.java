@@ -27,6 +27,7 @@ class PoolReconciler {
     private final JdbcAdmissions admissions;
     private final PoolScripts scripts;
     private final EntryWriter writer;
+    private final LostAdmissions lostAdmissions;
     private final Statistics statistics;
     private final PoolOwner owner;
     private final Clock clock;
@@ -37,6 +38,7 @@ class PoolReconciler {
             JdbcAdmissions admissions,
             PoolScripts scripts,
             EntryWriter writer,
+            LostAdmissions lostAdmissions,
             Statistics statistics,
             PoolOwner owner,
             Clock clock,
@@ -45,6 +47,7 @@ class PoolReconciler {
         this.admissions = admissions;
         this.scripts = scripts;
         this.writer = writer;
+        this.lostAdmissions = lostAdmissions;
         this.statistics = statistics;
         this.owner = owner;
         this.clock = clock;
@@ -63,7 +66,7 @@ class PoolReconciler {
         if (pool.state() != PoolState.SETTLED) {
             boolean lost = isLost(inRedis, pool);
             if (lost) {
-                rebuild(pool.poolId());
+                rebuild(pool.poolId(), false);
             }
             if (lost || !agree(inRedis, pool)) {
                 update(pool.poolId());
@@ -113,9 +116,11 @@ class PoolReconciler {
         return !inRedis.exists() || !inRedis.sameRun() || inRedis.epoch() != pool.epoch();
     }
 
-    private void rebuild(UUID poolId) {
+    /// @param isForced whether to rebuild a pool that Redis has not lost, because PostgreSQL has
+    ///   gone back in time
+    void rebuild(UUID poolId, boolean isForced) {
         Optional<PoolRow> rebuilt =
-                Objects.requireNonNull(transaction.execute(_ -> rebuildLocked(poolId)));
+                Objects.requireNonNull(transaction.execute(_ -> rebuildLocked(poolId, isForced)));
         rebuilt.ifPresent(pool -> {
             writeAndServe(poolId, scripts.finish(pool).entries(1));
             log.atInfo()
@@ -127,18 +132,24 @@ class PoolReconciler {
 
     /// Locks the pool's row, so that no other instance stores an admission that the rebuilt pool
     /// would miss. After the commit, entries of the earlier epoch are refused.
-    private Optional<PoolRow> rebuildLocked(UUID poolId) {
+    private Optional<PoolRow> rebuildLocked(UUID poolId, boolean isForced) {
         var locked = pools.lock(List.of(poolId)).get(poolId);
-        if (locked == null || !isLost(scripts.read(poolId), locked)) {
+        if (locked == null || !(isForced || isLost(scripts.read(poolId), locked))) {
             return Optional.empty();
         }
+        // An admission that has ended since it was lost has left nothing but its number.
+        boolean skipsGiven = lostAdmissions.recover(locked) || isForced;
+        var given = skipsGiven ? scripts.given(poolId) : new JdbcAdmissions.Last(0, 0);
         pools.setEpoch(poolId, locked.epoch() + 1);
         pools.countUnsynced(poolId);
         admissions.allSynced(poolId);
         statistics.recountAdmitted(poolId);
         var pool = pools.find(poolId).orElseThrow();
         var last = admissions.last(poolId);
-        scripts.rebuild(pool, last.ticket(), last.number());
+        scripts.rebuild(
+                pool,
+                Math.max(last.ticket(), given.ticket()),
+                Math.max(last.number(), given.number()));
         var chunk = admissions.current(poolId, 0, PoolScripts.CHUNK);
         while (!chunk.isEmpty()) {
             scripts.restore(poolId, chunk);
@@ -212,6 +223,8 @@ class PoolReconciler {
         transaction.executeWithoutResult(_ -> {
             owner.settling(poolId);
             if (pools.changeState(poolId, List.of(PoolState.CLOSED), PoolState.SETTLED, null)) {
+                lostAdmissions.recover(pools.find(poolId).orElseThrow());
+
                 // The queue is ended only now, because until all entries were stored, one of them
                 // could still admit a waiting person.
                 var waiting = admissions.endWaiting(poolId, clock.instant());

@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -215,6 +216,33 @@ class PoolScripts {
         return pools;
     }
 
+    /// Returns the highest ticket and number that Redis has given; 0 if it does not have the pool.
+    JdbcAdmissions.Last given(UUID poolId) {
+        var values =
+                redis.<String, String>opsForHash()
+                        .multiGet(
+                                PoolKeys.of(poolId.toString(), "pool"),
+                                List.of("tickets", "numbers"));
+        return new JdbcAdmissions.Last(
+                Long.parseLong(Objects.requireNonNullElse(values.get(0), "0")),
+                Long.parseLong(Objects.requireNonNullElse(values.get(1), "0")));
+    }
+
+    /// Reads the admissions that PostgreSQL has reported as stored, in chunks. Some come twice.
+    void readConfirmed(UUID poolId, Consumer<List<Admission>> chunks) {
+        for (var hash : List.of("people", "answers")) {
+            var cursor = "0";
+            do {
+                var reply = run(Script.CONFIRMED, poolId, hash, cursor, CHUNK);
+                cursor = reply.text(0);
+                chunks.accept(
+                        reply.replies(1).stream()
+                                .map(it -> it.admission(1, UUID.fromString(it.text(0))))
+                                .toList());
+            } while (!cursor.equals("0"));
+        }
+    }
+
     /// Deletes what Redis knows of the pool. [#restore] and [#finish] have to follow.
     void rebuild(PoolRow pool, long lastTicket, long lastNumber) {
         run(
@@ -321,6 +349,7 @@ class PoolScripts {
 
     /// The files in `lua`, except for `pool.lua`, which precedes each of them.
     private enum Script {
+        CONFIRMED,
         COUNT,
         COUNTS,
         END,

@@ -19,6 +19,6 @@ public record PoolView(
     /// A pool with a queue counts as sold out, because any free units are kept for the people in
     /// the queue.
     public boolean soldOut() {
-        return free == 0 || waiting > 0;
+        return free <= 0 || waiting > 0;
     }
 }

@@ -19,7 +19,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /// Opens, changes and closes pools. Each method changes PostgreSQL, in the current transaction if
 /// there is one. Redis is updated soon after the commit, or when it is available again. Except for
-/// [#grow], a repeated call changes nothing.
+/// [#grow] and [#shrink], a repeated call changes nothing.
 public class Pools {
 
     private static final Logger log = LoggerFactory.getLogger(Pools.class);
@@ -67,6 +67,20 @@ public class Pools {
     /// Adds units. People in the queue get them first.
     public void grow(UUID poolId, long units) {
         change(poolId, () -> rows.grow(poolId, units));
+    }
+
+    /// Takes away units that no stored admission has. Call it in a transaction. If Redis has just
+    /// admitted a person to these units, that admission is refused before it is confirmed.
+    ///
+    /// @return false if the pool is closed or has too few free units; nothing has changed then
+    public boolean shrink(UUID poolId, long units) {
+        AfterCommit.run(() -> dirtyPools.add(poolId));
+        return rows.shrink(poolId, units);
+    }
+
+    /// Returns the units of the stored admissions that are held or sold.
+    public long taken(UUID poolId) {
+        return rows.find(poolId).map(PoolRow::taken).orElse(0L);
     }
 
     /// Changes when the pool closes by itself. Call it in a transaction.

@@ -55,6 +55,7 @@ record ScriptReply(UUID poolId, List<?> items) {
     /// Reads what the function `pack` of `pool.lua` wrote.
     Admission admission(int i, UUID person) {
         var parts = text(i).split("\\|", ADMISSION_PARTS);
+        long number = Long.parseLong(parts[2]);
         return new Admission(
                 poolId,
                 Long.parseLong(parts[1]),
@@ -62,9 +63,9 @@ record ScriptReply(UUID poolId, List<?> items) {
                 UUID.fromString(parts[7]),
                 orNull(parts[9]),
                 Integer.parseInt(parts[3]),
-                Long.parseLong(parts[2]),
+                number == 0 ? null : number,
                 instant(parts[5]),
-                instant(parts[6]));
+                number == 0 ? null : instant(parts[6]));
     }
 
     static String micros(Instant at) {

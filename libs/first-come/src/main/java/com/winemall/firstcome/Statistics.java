@@ -3,6 +3,7 @@ package com.winemall.firstcome;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.PoolStatistics.Second;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,17 +14,22 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /// Counts what happens to arrivals, for each second. The scripts count in Redis; the counters are
-/// moved to PostgreSQL after a few seconds.
+/// moved to PostgreSQL after a few seconds. After 90 days, a settled pool keeps only their totals.
 public class Statistics {
 
     private static final Logger log = LoggerFactory.getLogger(Statistics.class);
     private static final Duration KEPT_IN_REDIS = Duration.ofSeconds(5);
     private static final Duration CACHED = KEPT_IN_REDIS.multipliedBy(2);
+
+    private static final Duration KEPT_BY_SECOND = Duration.ofDays(90);
+    private static final int SUMMED_AT_ONCE = 10_000;
 
     /// Instances write rows in the same order, to avoid deadlocks.
     private static final Comparator<SecondCount> ORDER =
@@ -33,14 +39,16 @@ public class Statistics {
 
     private final PoolScripts scripts;
     private final JdbcPools pools;
+    private final Clock clock;
 
     /// What this instance has saved last.
     private final Cache<UUID, Set<SecondCount>> saved =
             Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHED).build();
 
-    Statistics(PoolScripts scripts, JdbcPools pools) {
+    Statistics(PoolScripts scripts, JdbcPools pools, Clock clock) {
         this.scripts = scripts;
         this.pools = pools;
+        this.clock = clock;
     }
 
     /// Returns the pool's statistics. If Redis does not answer, the last few seconds are missing.
@@ -56,7 +64,7 @@ public class Statistics {
             seconds.computeIfAbsent(count.at(), _ -> new TreeMap<>())
                     .merge(count.code(), count.count(), Long::max);
         }
-        Map<String, Long> totals = new TreeMap<>();
+        Map<String, Long> totals = new TreeMap<>(pools.earlierTotals(poolId));
         List<Second> series = new ArrayList<>();
         seconds.forEach((at, codes) -> {
             codes.forEach((code, count) -> totals.merge(code, count, Long::sum));
@@ -70,6 +78,15 @@ public class Statistics {
     void recountAdmitted(UUID poolId) {
         pools.recountAdmitted(poolId);
         saved.invalidate(poolId);
+    }
+
+    @Scheduled(fixedDelay = 60, initialDelay = 10, timeUnit = TimeUnit.MINUTES)
+    void sumUpOldCounts() {
+        var before = clock.instant().minus(KEPT_BY_SECOND);
+        int summed;
+        do {
+            summed = pools.sumUpCounts(before, SUMMED_AT_ONCE);
+        } while (summed == SUMMED_AT_ONCE);
     }
 
     /// Saves new counters, and deletes those of past seconds in Redis.

@@ -120,7 +120,7 @@ class AdmissionServiceIT {
         clicks.addAll(List.copyOf(clicks));
         Collections.shuffle(clicks);
 
-        var told = crowd(clicks, person -> service.enter(pool, arrival(person)));
+        var told = crowd(clicks, person -> enterUntilDecided(pool, person));
 
         var admitted = admissions(told);
         assertThat(admitted).hasSize(100);
@@ -150,7 +150,7 @@ class AdmissionServiceIT {
     void people_who_come_too_late_get_their_positions_in_the_queue() {
         var pool = open(withQueue(10));
 
-        var told = crowd(people(300), person -> service.enter(pool, arrival(person)));
+        var told = crowd(people(300), person -> enterUntilDecided(pool, person));
 
         var positions = new HashSet<Long>();
         for (var answer : told) {
@@ -561,6 +561,21 @@ class AdmissionServiceIT {
     }
 
     @Test
+    void a_pool_that_shrinks_during_a_rush_confirms_no_more_than_it_has_left() {
+        var pool = open(terms(40));
+        enter(pool, people(4));
+        assertThat(transaction.<Boolean>execute(_ -> pools.shrink(pool, 37))).isFalse();
+
+        // Redis does not learn of this before the crowd arrives.
+        jdbc.sql("update pool set quantity = 10 where pool_id = ?").param(pool).update();
+        var answers = TestPools.crowd(people(40), person -> service.enter(pool, arrival(person)));
+
+        assertThat(answers).filteredOn(AdmissionResult.Admitted.class::isInstance).hasSize(6);
+        awaitWares(pool, 10);
+        await().atMost(TIMEOUT).untilAsserted(() -> assertNoDrift(pool));
+    }
+
+    @Test
     void added_units_go_to_the_queue_first() {
         var pool = open(withQueue(1));
         var told = people(700);
@@ -927,6 +942,29 @@ class AdmissionServiceIT {
     }
 
     @Test
+    void old_counters_of_a_settled_pool_are_deleted_and_their_totals_stay() {
+        var settled = open(withQueue(1));
+        var running = open(withQueue(1));
+        jdbc.sql("update pool set state = 'SETTLED' where pool_id = ?").param(settled).update();
+        var now = Instant.now();
+        for (var pool : List.of(settled, running)) {
+            rows.saveCounts(
+                    pool,
+                    Stream.of(92, 91, 89)
+                            .map(days ->
+                                    new SecondCount(
+                                            now.minus(Duration.ofDays(days)), "requests", days))
+                            .toList());
+        }
+
+        statistics.sumUpOldCounts();
+
+        assertThat(statistics.of(settled).series()).hasSize(1);
+        assertThat(statistics.of(running).series()).hasSize(3);
+        assertThat(counted(settled, "requests")).isEqualTo(92 + 91 + 89);
+    }
+
+    @Test
     void arrivals_are_counted_by_result_for_each_second() {
         var pool = open(withQueue(10));
         var admitted = admissions(enter(pool, people(10)));
@@ -1169,6 +1207,17 @@ class AdmissionServiceIT {
         pools.open(terms);
         pools.open(terms);
         return terms.poolId();
+    }
+
+    /// Repeats an entry that was not decided in time, as clients do. On a busy machine, the first
+    /// commit can take longer than a second click waits for it.
+    private AdmissionResult enterUntilDecided(UUID pool, UUID person) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        AdmissionResult result;
+        do {
+            result = service.enter(pool, arrival(person));
+        } while (result instanceof AdmissionResult.NotReady && System.nanoTime() < deadline);
+        return result;
     }
 
     /// Sequential requests.

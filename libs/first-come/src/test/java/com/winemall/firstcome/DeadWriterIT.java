@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Another instance crashes during a rush. This one has to store its entries.
 @ServiceTest
-@Tag("slow")
+@Tag("nightly")
 class DeadWriterIT {
 
     private static final int UNITS = 200;

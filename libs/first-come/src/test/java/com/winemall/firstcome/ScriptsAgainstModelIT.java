@@ -69,6 +69,9 @@ class ScriptsAgainstModelIT {
         private final List<Entry> unwritten = new ArrayList<>();
         private final List<String> calls = new ArrayList<>();
 
+        /// The units by which the pool has shrunk, which admissions may have had already.
+        private long overbooked;
+
         private Game(int seed) {
             this.name = "seed " + seed;
             this.random = new Random(seed);
@@ -99,7 +102,7 @@ class ScriptsAgainstModelIT {
             } else if (dice < 90) {
                 leave();
             } else if (dice < 99) {
-                follow(random.nextBoolean() ? "OPEN" : "PAUSED", random.nextInt(3));
+                follow(random.nextBoolean() ? "OPEN" : "PAUSED", random.nextInt(4) - 1);
             } else if (random.nextInt(5) == 0) {
                 follow("CLOSED", 0);
             }
@@ -186,8 +189,12 @@ class ScriptsAgainstModelIT {
 
         private void follow(String state, int more) {
             note("follow " + state + " +" + more);
-            long quantity = model.state.equals("CLOSED") ? model.quantity : model.quantity + more;
+            long quantity =
+                    model.state.equals("CLOSED")
+                            ? model.quantity
+                            : Math.max(0, model.quantity + more);
 
+            overbooked += Math.max(0, model.quantity - quantity);
             var entries = scripts.update(row(state, quantity)).entries(1);
 
             boolean closes = state.equals("CLOSED") && !model.state.equals("CLOSED");
@@ -268,7 +275,7 @@ class ScriptsAgainstModelIT {
             assertThat(pool.free() + pool.held() + pool.sold() + pool.withdrawn())
                     .as(story())
                     .isEqualTo(pool.quantity());
-            assertThat(pool.free()).as(story()).isNotNegative();
+            assertThat(pool.free() + overbooked).as(story()).isNotNegative();
         }
 
         private long unwrittenUnits() {

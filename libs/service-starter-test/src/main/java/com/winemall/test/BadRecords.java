@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
+import com.winemall.contracts.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -65,11 +67,17 @@ public final class BadRecords implements AutoCloseable {
     public void assertDeadLettersOnEveryTopic(Map<String, Message> good) {
         await("consumers of exactly the topics with a good message")
                 .atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(consumed.groupsByTopic()).containsOnlyKeys(good.keySet()));
-        var groups = consumed.groupsByTopic();
+                .untilAsserted(() -> assertThat(groupsByTopic()).containsOnlyKeys(good.keySet()));
+        var groups = groupsByTopic();
         groups.forEach((topic, by) ->
                 assertDeadLetters(topic, by, Objects.requireNonNull(good.get(topic))));
+    }
+
+    /// The shop's settings have no dead letters, because each message replaces the earlier ones.
+    private Map<String, Set<String>> groupsByTopic() {
+        var groups = new TreeMap<>(consumed.groupsByTopic());
+        groups.remove(Topics.ORDER_SETTINGS.name());
+        return groups;
     }
 
     private void assertDeadLetters(String topic, Set<String> by, Message good) {

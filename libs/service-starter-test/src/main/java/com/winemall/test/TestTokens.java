@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Issues access tokens and publishes their keys over HTTP, like user-service.
@@ -25,7 +26,10 @@ public final class TestTokens {
 
     private static final String ISSUER = "winemall";
     private static final String KEYS = "/.well-known/jwks.json";
-    private static final Duration LIFETIME = Duration.ofHours(1);
+
+    /// The tests that share a service advance its clock by more than an hour in all.
+    private static final Duration LIFETIME = Duration.ofDays(1);
+
     private static final RSAKey KEY = newKey("test");
     private static final ScriptedServer SERVER = serveKeys();
 
@@ -76,6 +80,10 @@ public final class TestTokens {
 
     public static String vip(CustomerId id) {
         return customerWith(id, "grade", "VIP");
+    }
+
+    public static String inGroup(CustomerId id, UUID group) {
+        return customerWith(id, "groups", List.of(group.toString()));
     }
 
     /// Of a person's second account.

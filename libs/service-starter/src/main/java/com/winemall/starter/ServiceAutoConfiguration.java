@@ -1,23 +1,20 @@
 package com.winemall.starter;
 
 import com.github.f4b6a3.uuid.UuidCreator;
-import com.winemall.settings.ShopCurrency;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/// The clock, the source of ids, the currency and the scheduler of a service.
+/// The clock, the source of ids and the scheduler of a service.
 @AutoConfiguration(before = TaskSchedulingAutoConfiguration.class)
 @EnableScheduling
-@EnableConfigurationProperties(ShopCurrency.class)
 public class ServiceAutoConfiguration {
 
     /// Ticks in microseconds, as PostgreSQL stores them, so that an instant is the same when read.

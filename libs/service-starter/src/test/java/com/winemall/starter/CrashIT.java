@@ -111,6 +111,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("nightly")
     void crash_between_answer_and_offset_commit() {
         var command = redeem();
 
@@ -141,6 +142,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("nightly")
     void crash_before_a_sent_outbox_row_is_deleted() {
         var command = redeem();
 
@@ -157,6 +159,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("nightly")
     void crash_between_redrive_and_answer() {
         var command = redeem();
         jdbc.sql("alter table tally rename to tally_of_another_version").update();
@@ -180,6 +183,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("nightly")
     void kill_under_load_loses_and_repeats_nothing() {
         var rush = Stream.generate(CrashIT::redeem).limit(2000).toList();
         var announced = Stream.generate(CrashIT::redeem).limit(200).toList();

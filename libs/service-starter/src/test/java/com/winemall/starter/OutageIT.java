@@ -161,18 +161,23 @@ class OutageIT {
                 var replies = TestTopic.open(TOPICS.replies());
                 var deadLetters = TestTopic.openDeadLetters(TOPICS.commands(), "notes")) {
             var order = new OrderId(UUID.randomUUID());
+            var command =
+                    new RedeemCoupon(new CommandId("c"), order, ANNA, new CouponCode("CODE"), 1000);
+            // The first poll of a partition reads from the database which offsets were handled
+            // before. It would wait there for the end of the outage, and would not be counted.
+            commands.send(command);
+            replies.await(reply -> reply.orderId().equals(order));
+            jdbc.sql("delete from effect where order_id = :id").param("id", order.value()).update();
             var polls = service.getBean(MeterRegistry.class).get("winemall.poll.records").summary();
             long before = polls.count();
             database.shut();
 
-            commands.send(
-                    new RedeemCoupon(
-                            new CommandId("c"), order, ANNA, new CouponCode("CODE"), 1000));
+            commands.send(command);
             await("a second try").atMost(TIMEOUT).until(() -> polls.count() >= before + 2);
-            assertThat(replies.messages()).isEmpty();
+            assertThat(replies.messages()).hasSize(1);
             database.open();
 
-            replies.await(reply -> reply.orderId().equals(order));
+            replies.await(2, reply -> reply.orderId().equals(order));
             assertThat(deadLetters.messages()).isEmpty();
             assertThat(
                             jdbc.sql("select count(*) from effect where order_id = :id")

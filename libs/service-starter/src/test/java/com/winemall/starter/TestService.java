@@ -238,6 +238,15 @@ class TestService {
                     .formatted(caller.has(Role.CELLAR), caller.has(Role.SUPPORT), caller.isStaff());
         }
 
+        /// A replica refuses a write in the same way as this transaction.
+        @GetMapping("/open/replica")
+        void writeToReplica() {
+            transaction.executeWithoutResult(_ -> {
+                jdbc.sql("set transaction read only").update();
+                jdbc.sql("update tally set noted = noted + 1").update();
+            });
+        }
+
         @GetMapping("/open/bug")
         String bug() {
             throw new IllegalStateException("select * from passwords");

@@ -2,8 +2,6 @@ package com.winemall.settings;
 
 import java.time.Instant;
 import java.time.ZoneId;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// The consumer law that the shop sells under.
 ///
@@ -11,11 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param zone where a day ends
 /// @param withdrawalDays for which customers can give wine back after they got it; 0 stands for 7
 ///   in Korea and 14 elsewhere
-@ConfigurationProperties("winemall.shop")
-public record ConsumerLaw(
-        @DefaultValue("KR") String country,
-        @DefaultValue("Asia/Seoul") ZoneId zone,
-        @DefaultValue("0") int withdrawalDays) {
+public record ConsumerLaw(String country, ZoneId zone, int withdrawalDays) {
 
     private static final String KOREA = "KR";
 

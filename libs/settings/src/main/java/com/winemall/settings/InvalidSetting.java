@@ -31,7 +31,8 @@ public final class InvalidSetting extends RuntimeException {
         return value;
     }
 
-    String action() {
+    /// Returns what the operator has to do.
+    public String action() {
         return action;
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/// The seller, named on each page and in each mail. There are no defaults outside the local mall.
+/// The seller, named on each page and in each mail. A new shop has none of these particulars.
 ///
 /// @param representative the person who represents the business
 /// @param businessNumber of the business registration
@@ -18,12 +18,11 @@ public record Merchant(
         @Nullable String phone,
         @Nullable String email,
         @Nullable String businessNumber,
-        @Nullable String mailOrderNumber) {
+        @Nullable String mailOrderNumber)
+        implements Section {
 
-    private static final String PREFIX = "winemall.merchant.";
-
-    /// @throws InvalidSetting if particulars are missing that this law demands
-    public Merchant require(ConsumerLaw law) {
+    /// Returns the names of the particulars that this law demands and that are missing.
+    public List<String> missing(ConsumerLaw law) {
         List<String> missing = new ArrayList<>();
         addIfMissing(missing, "name", name);
         addIfMissing(missing, "address", address);
@@ -31,22 +30,15 @@ public record Merchant(
         addIfMissing(missing, "email", email);
         if (law.isKorean()) {
             addIfMissing(missing, "representative", representative);
-            addIfMissing(missing, "business-number", businessNumber);
-            addIfMissing(missing, "mail-order-number", mailOrderNumber);
+            addIfMissing(missing, "businessNumber", businessNumber);
+            addIfMissing(missing, "mailOrderNumber", mailOrderNumber);
         }
-        if (!missing.isEmpty()) {
-            throw new InvalidSetting(
-                    String.join(", ", missing),
-                    "must be set",
-                    "Set it: by law, each page and each mail names the seller with these"
-                            + " particulars");
-        }
-        return this;
+        return missing;
     }
 
     private static void addIfMissing(List<String> missing, String name, @Nullable String value) {
         if (value == null || value.isBlank()) {
-            missing.add(PREFIX + name);
+            missing.add(name);
         }
     }
 }

@@ -4,12 +4,9 @@ import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.util.Currency;
 import java.util.Locale;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// What customers pay with. All amounts are whole numbers of its minor unit, such as won or cents.
-@ConfigurationProperties("winemall.shop")
-public record ShopCurrency(@DefaultValue("KRW") Currency currency) {
+public record ShopCurrency(Currency currency) {
 
     private static final String WON = "KRW";
 

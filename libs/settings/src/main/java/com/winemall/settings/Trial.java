@@ -4,6 +4,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Whether the shop is being tried out. Then it takes test payments only, says so on each page, and
-/// sends no order. Otherwise it takes no test payment.
+/// sends no order. Otherwise it takes no test payment. A simulator outside the local mall turns
+/// this on, see [ProviderChoice].
 @ConfigurationProperties("winemall.shop")
 public record Trial(@DefaultValue("false") boolean trial) {}

@@ -1,4 +1,5 @@
-/// Refuses to start with invalid or renamed settings, and prints what the operator has to change.
+/// The settings that several services share, and the checks at a start. An application refuses to
+/// start with an invalid, unknown or renamed setting, and prints what the operator has to change.
 @NullMarked
 package com.winemall.settings;
 

@@ -1,7 +1,6 @@
 package com.winemall.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,22 +13,19 @@ class MerchantTest {
     private static final ConsumerLaw FRENCH = new ConsumerLaw("FR", ZoneId.of("Europe/Paris"), 0);
 
     @Test
-    void a_start_without_particulars_names_all_that_are_missing() {
+    void all_missing_particulars_are_named() {
         var merchant = new Merchant("Wine", null, "1 Street", "", "a@b.example", "123", null);
 
-        assertThatThrownBy(() -> merchant.require(KOREAN))
-                .isInstanceOf(InvalidSetting.class)
-                .hasMessage(
-                        "winemall.merchant.phone, winemall.merchant.representative,"
-                                + " winemall.merchant.mail-order-number must be set");
+        assertThat(merchant.missing(KOREAN))
+                .containsExactly("phone", "representative", "mailOrderNumber");
     }
 
     @Test
     void abroad_no_korean_registrations_are_needed() {
         var merchant = new Merchant("Vin", null, "1 rue", "01", "a@b.example", null, null);
 
-        assertThat(merchant.require(FRENCH)).isSameAs(merchant);
-        assertThatThrownBy(() -> merchant.require(KOREAN)).isInstanceOf(InvalidSetting.class);
+        assertThat(merchant.missing(FRENCH)).isEmpty();
+        assertThat(merchant.missing(KOREAN)).isNotEmpty();
     }
 
     @Test

@@ -27,6 +27,17 @@ public record Days(@Nullable Instant start, @Nullable Instant end) {
                         : checked("until", until).plusDays(1).atStartOfDay(zone).toInstant());
     }
 
+    /// Like [#of], for a report whose rows are read in one query.
+    ///
+    /// @throws ProblemException `INVALID_REQUEST` also if the days are more than a year
+    public static Days ofAtMostAYear(LocalDate from, LocalDate until, ZoneId zone) {
+        var days = of(from, until, zone);
+        if (!until.isBefore(from.plusYears(1))) {
+            throw ProblemException.invalid("until", "must be less than a year after from");
+        }
+        return days;
+    }
+
     private static LocalDate checked(String name, LocalDate day) {
         if (day.getYear() < 1 || day.getYear() >= YEAR_MAX) {
             throw ProblemException.invalid(name, "must have a year of four digits");

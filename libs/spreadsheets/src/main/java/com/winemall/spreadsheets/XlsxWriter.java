@@ -1,13 +1,24 @@
 package com.winemall.spreadsheets;
 
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import com.winemall.starter.web.Download;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -23,9 +34,6 @@ public final class XlsxWriter {
     public static final String TYPE =
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-    /// The width of all columns, in characters. Excel shows a time in a narrower column as `###`.
-    private static final int WIDTH = 20;
-
     private static final int ROWS_IN_MEMORY = 1_000;
 
     private final Workbook workbook;
@@ -33,30 +41,57 @@ public final class XlsxWriter {
     private @Nullable Worksheet sheet;
     private int row;
 
-    /// @param zone of the times that are shown
-    public XlsxWriter(OutputStream out, ZoneId zone) {
-        this.workbook = new Workbook(out, "WineMall", null);
+    private XlsxWriter(OutputStream out, ZoneId zone, String shopName) {
+        this.workbook = new Workbook(out, shopName, null);
         this.zone = zone;
     }
 
-    /// The answer to a request for a file.
+    /// Returns the answer to a request for a workbook. The workbook is written to a temporary file
+    /// first, so a failure is still answered with a problem document, and a slow download holds
+    /// nothing but that file.
+    ///
+    /// @param zone of the times that are shown
+    /// @param shopName is written into the properties of the file
     public static ResponseEntity<StreamingResponseBody> download(
-            String name, StreamingResponseBody file) {
-        return Download.of(name, MediaType.parseMediaType(TYPE), file);
+            String name, ZoneId zone, String shopName, Contents contents) {
+        try {
+            var file = written(zone, shopName, contents);
+            return Download.of(
+                    name, MediaType.parseMediaType(TYPE), out -> XlsxPackage.repack(file, out));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Returns a temporary file, which is deleted when it is closed.
+    private static SeekableByteChannel written(ZoneId zone, String shopName, Contents contents)
+            throws IOException {
+        var file =
+                Files.newByteChannel(
+                        Files.createTempFile("workbook", ".xlsx"), READ, WRITE, DELETE_ON_CLOSE);
+        try {
+            var out = new BufferedOutputStream(Channels.newOutputStream(file));
+            var writer = new XlsxWriter(out, zone, shopName);
+            contents.writeTo(writer);
+            writer.workbook.finish();
+            out.flush();
+            return file;
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
     }
 
     /// Finishes the previous sheet, if there is one, and begins a new one.
-    ///
-    /// @param header the names of the columns, with commas between them
-    public void sheet(String name, String header) throws IOException {
+    public void sheet(String name, List<Column> columns) throws IOException {
         if (sheet != null) {
             sheet.finish();
         }
         var next = workbook.newWorksheet(name);
-        var columns = header.split(",", -1);
-        for (int column = 0; column < columns.length; column++) {
-            next.width(column, WIDTH);
-            next.inlineString(0, column, columns[column]);
+
+        for (int column = 0; column < columns.size(); column++) {
+            next.width(column, columns.get(column).width());
+            next.inlineString(0, column, columns.get(column).title());
             next.style(0, column).bold().set();
         }
         next.freezePane(0, 1);
@@ -64,8 +99,8 @@ public final class XlsxWriter {
         row = 1;
     }
 
-    /// An [Instant] becomes a time, a [BigDecimal] an amount with all its decimals, another number
-    /// a number, and anything else a text.
+    /// An [Instant] becomes a time, a [LocalDate] a date, a [BigDecimal] an amount with all its
+    /// decimals, another number a number, and anything else a text.
     public void row(@Nullable Object... values) throws IOException {
         var cells = Objects.requireNonNull(sheet, "no sheet was begun");
         for (int column = 0; column < values.length; column++) {
@@ -79,6 +114,10 @@ public final class XlsxWriter {
                             column,
                             LocalDateTime.ofInstant(at.truncatedTo(ChronoUnit.SECONDS), zone));
                     cells.style(row, column).format("yyyy-mm-dd hh:mm:ss").set();
+                }
+                case LocalDate day -> {
+                    cells.value(row, column, day);
+                    cells.style(row, column).format("yyyy-mm-dd").set();
                 }
                 case BigDecimal amount -> {
                     cells.value(row, column, amount);
@@ -94,9 +133,11 @@ public final class XlsxWriter {
         }
     }
 
-    /// Completes the file. A workbook cannot be opened without this step, so a download that broke
-    /// off is not mistaken for a complete one.
-    public void finish() throws IOException {
-        workbook.finish();
+    /// @param width in characters. Excel shows a time or a number that does not fit as `###`
+    public record Column(String title, int width) {}
+
+    /// Writes the sheets of a workbook.
+    public interface Contents {
+        void writeTo(XlsxWriter file) throws IOException;
     }
 }

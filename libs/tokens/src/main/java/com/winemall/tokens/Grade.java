@@ -7,4 +7,7 @@ public enum Grade {
     VIP;
 
     public static final String CLAIM = "grade";
+
+    /// A member is VIP while one paid order has at least this many bottles.
+    public static final int VIP_BOTTLES_MIN = 100;
 }

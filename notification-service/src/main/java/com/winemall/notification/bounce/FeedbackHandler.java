@@ -2,12 +2,15 @@ package com.winemall.notification.bounce;
 
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.notification.mail.Bounces;
+import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.Mails;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.timer.DueRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +22,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// for as long as the messages are accepted, so that a replayed message cannot bring back a lifted
 /// suppression.
 @Component
-class FeedbackHandler implements DueRows {
+class FeedbackHandler implements Bounces, DueRows {
 
     private static final Logger log = LoggerFactory.getLogger(FeedbackHandler.class);
 
@@ -54,6 +57,22 @@ class FeedbackHandler implements DueRows {
         if (added == 0) {
             return false;
         }
+        apply(feedback);
+        return true;
+    }
+
+    @Override
+    @Transactional
+    public void bounced(MailId mail, String address, String reason) {
+        apply(
+                new MailFeedback(
+                        MailFeedback.Kind.PERMANENT_BOUNCE,
+                        List.of(address),
+                        "bounced: " + reason,
+                        mail));
+    }
+
+    private void apply(MailFeedback feedback) {
         int suppressed =
                 switch (feedback.kind()) {
                     case PERMANENT_BOUNCE -> suppress(feedback, "BOUNCE");
@@ -69,7 +88,6 @@ class FeedbackHandler implements DueRows {
                 .addKeyValue("mailId", feedback.mail())
                 .addKeyValue("suppressedAddresses", suppressed)
                 .log("bounce or complaint received");
-        return true;
     }
 
     /// @return how many addresses were not suppressed before

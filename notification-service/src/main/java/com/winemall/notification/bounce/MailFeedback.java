@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A bounce or complaint.
 ///
-/// @param detail SES's reason, without addresses
+/// @param detail the provider's reason, without addresses
 /// @param mail absent if SES did not repeat the mail's tags
 record MailFeedback(Kind kind, List<String> addresses, String detail, @Nullable MailId mail) {
 

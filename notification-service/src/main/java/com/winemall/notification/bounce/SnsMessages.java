@@ -7,7 +7,7 @@ import static com.winemall.starter.web.CommonProblem.INVALID_REQUEST;
 import static com.winemall.starter.web.CommonProblem.SERVICE_UNAVAILABLE;
 
 import com.winemall.settings.InvalidSetting;
-import com.winemall.starter.secret.LocalMall;
+import com.winemall.settings.LocalMall;
 import com.winemall.starter.web.ProblemException;
 import java.io.IOException;
 import java.net.URI;

@@ -3,12 +3,21 @@ package com.winemall.notification.customer;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static java.util.Objects.requireNonNull;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.AdvertisingDecision;
+import java.time.Clock;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -17,8 +26,10 @@ import org.springframework.stereotype.Repository;
 class CustomerCopies {
 
     private final JdbcClient jdbc;
+    private final Clock clock;
 
-    CustomerCopies(JdbcClient jdbc) {
+    CustomerCopies(JdbcClient jdbc, Clock clock) {
+        this.clock = clock;
         this.jdbc = jdbc;
     }
 
@@ -55,7 +66,61 @@ class CustomerCopies {
                     var id = new CustomerId(row.getObject("id", UUID.class));
                     (row.getBoolean("has_left") ? left : reachable).add(id);
                 });
+        storeMemberships(copies.stream().filter(copy -> copy.membership() != null).toList());
         return new Changed(reachable, left);
+    }
+
+    /// Completes the rows that have the versions of these copies. The date of a renewal stays as
+    /// long as the consent is the same.
+    private void storeMemberships(List<CustomerCopy> copies) {
+        var now = clock.instant();
+        jdbc.sql(
+                        """
+                        update customer
+                        set groups = copy.groups::uuid[],
+                            unclaimed = copy.unclaimed,
+                            advertising_consent_at = copy.consent_at,
+                            unsubscribe_token = copy.token,
+                            consent_renewal_at = case when advertising_consent_at = copy.consent_at
+                                                      then consent_renewal_at
+                                                      else copy.renewal_at end
+                        from unnest(:ids::uuid[], :versions::bigint[], :groups::text[],
+                                    :unclaimed::boolean[], :consents::timestamptz[],
+                                    :tokens::text[], :renewals::timestamptz[])
+                             as copy (id, version, groups, unclaimed, consent_at, token, renewal_at)
+                        where customer.id = copy.id and customer.version = copy.version
+                        """)
+                .param("ids", texts(copies, CustomerCopy::id))
+                .param("versions", longs(copies, CustomerCopy::version))
+                .param("groups", texts(copies, CustomerCopies::groupsAsArray))
+                .param(
+                        "unclaimed",
+                        booleans(copies, copy -> requireNonNull(copy.membership()).unclaimed()))
+                .param("consents", ofConsent(copies, AdvertisingDecision::at))
+                .param("tokens", ofConsent(copies, AdvertisingDecision::unsubscribeToken))
+                .param(
+                        "renewals",
+                        ofConsent(copies, consent -> ConsentRenewals.next(consent.at(), now)))
+                .update();
+    }
+
+    private static String groupsAsArray(CustomerCopy copy) {
+        return requireNonNull(copy.membership()).groups().stream()
+                .map(CustomerGroupId::toString)
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static @Nullable String[] ofConsent(
+            List<CustomerCopy> copies, Function<AdvertisingDecision, Object> column) {
+        return texts(copies, copy -> Optional.ofNullable(copy.consent()).map(column).orElse(null));
+    }
+
+    /// Returns those of the customers who have deleted their accounts.
+    Set<CustomerId> whoLeft(Collection<CustomerId> customers) {
+        return jdbc.sql("select id from customer where id = any(:ids::uuid[]) and has_left")
+                .param("ids", texts(customers, id -> id))
+                .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                .set();
     }
 
     /// The customers whose copies were newer.

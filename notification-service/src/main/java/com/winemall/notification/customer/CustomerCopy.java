@@ -1,37 +1,64 @@
 package com.winemall.notification.customer;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What this service keeps of a customer.
 ///
 /// @param email null if the customer has left, as are name and locale
+/// @param membership null if the event does not have it; the stored one then stays
 record CustomerCopy(
         CustomerId id,
         long version,
         @Nullable String email,
         @Nullable String name,
-        @Nullable String locale) {
+        @Nullable String locale,
+        @Nullable Membership membership) {
+
+    private static final Membership NONE = new Membership(List.of(), false, null);
 
     /// Returns no copy for the event about a new VIP, which has no address. Storing that event's
     /// version would make an older event with a new address look outdated.
     static Stream<CustomerCopy> of(UserEvent event) {
         return switch (event) {
-            case CustomerRegistered(var id, var version, var email, var name, var locale, _) ->
-                    Stream.of(new CustomerCopy(id, version, email, name, locale));
-            case CustomerChanged(var id, var version, var email, var name, var locale, _) ->
-                    Stream.of(new CustomerCopy(id, version, email, name, locale));
-            case UserEvent.CustomerLeft(var id, var version, _) ->
-                    Stream.of(new CustomerCopy(id, version, null, null, null));
+            case CustomerRegistered(
+                            var id,
+                            var version,
+                            var email,
+                            var name,
+                            var locale,
+                            _,
+                            var membership) ->
+                    Stream.of(new CustomerCopy(id, version, email, name, locale, membership));
+            case CustomerChanged(
+                            var id,
+                            var version,
+                            var email,
+                            var name,
+                            var locale,
+                            _,
+                            var membership) ->
+                    Stream.of(new CustomerCopy(id, version, email, name, locale, membership));
+            case UserEvent.CustomerLeft(var id, var version, _, _) ->
+                    Stream.of(new CustomerCopy(id, version, null, null, null, NONE));
             case UserEvent.CustomerBecameVip _, UserEvent.LinkRequest _ -> Stream.empty();
         };
     }
 
     boolean hasLeft() {
         return email == null;
+    }
+
+    /// Returns the customer's consent to advertising, or null if they do not consent.
+    @Nullable AdvertisingDecision consent() {
+        var decision = membership == null ? null : membership.advertising();
+        return decision != null && decision.agreed() ? decision : null;
     }
 }

@@ -4,27 +4,36 @@ import static java.util.Comparator.comparingLong;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.reminder.Reminders;
 import com.winemall.notification.restock.RestockSubscriptions;
 import com.winemall.starter.messaging.BatchListener;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Copies customers' addresses, and writes a mail to new VIPs.
+/// Copies customers, confirms their decisions about advertising, and writes a mail to new VIPs.
 @Component
 class CustomerEventListener extends BatchListener<UserEvent> {
 
+    /// Article 62-2 of the decree to Korea's Network Act allows this long to confirm a decision.
+    private static final Duration CONFIRMED_WITHIN = Duration.ofDays(14);
+
     private final CustomerCopies customers;
     private final RestockSubscriptions subscriptions;
+    private final Reminders reminders;
     private final Mails mails;
     private final MailRetention retention;
     private final LinkListener links;
@@ -32,12 +41,14 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     CustomerEventListener(
             CustomerCopies customers,
             RestockSubscriptions subscriptions,
+            Reminders reminders,
             Mails mails,
             MailRetention retention,
             LinkListener links) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
         this.subscriptions = subscriptions;
+        this.reminders = reminders;
         this.mails = mails;
         this.retention = retention;
         this.links = links;
@@ -61,14 +72,22 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                             .toList());
             var changed = customers.store(newest.values());
             subscriptions.delete(changed.left());
+            reminders.delete(changed.left());
             mails.release(changed.reachable());
             mails.drop(changed.left());
         }
         mails.write(events.stream().flatMap(this::mails).toList());
+        // Only an earlier version of user-service sends link requests to this topic.
+        var requests = only(UserEvent.LinkRequest.class, events);
+        if (!requests.isEmpty()) {
+            links.handle(requests);
+        }
     }
 
     private Stream<Mail> mails(UserEvent event) {
         return switch (event) {
+            case UserEvent.CustomerBecameVip it when !retention.keepsMailsOf(it.at()) ->
+                    Stream.empty();
             // The cause is the customer's id, so each customer gets this mail once, whichever order
             // made them a VIP.
             case UserEvent.CustomerBecameVip(var id, _, var orderId, _) ->
@@ -79,12 +98,34 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                                     null,
                                     new Addressee.Customer(id),
                                     new MailContent.BecameVip(orderId)));
-            // Only an earlier version of user-service sends link requests to this topic.
-            case UserEvent.LinkRequest request -> links.mails(request);
-            case UserEvent.CustomerRegistered _,
-                    UserEvent.CustomerChanged _,
-                    UserEvent.CustomerLeft _ ->
-                    Stream.empty();
+
+            case UserEvent.CustomerRegistered it ->
+                    confirmation(it.customerId(), it.membership(), it.at());
+            case UserEvent.CustomerChanged it ->
+                    confirmation(it.customerId(), it.membership(), it.at());
+            case UserEvent.CustomerLeft _, UserEvent.LinkRequest _ -> Stream.empty();
         };
+    }
+
+    /// Every later event about the customer repeats their decision. The cause makes sure that it is
+    /// confirmed once, and an old decision is left out because its mail may have been deleted.
+    private Stream<Mail> confirmation(
+            CustomerId id, @Nullable Membership membership, Instant eventAt) {
+        var decision = membership == null ? null : membership.advertising();
+        if (decision == null
+                || decision.imported()
+                || !retention.keepsMailsOf(decision.at())
+                || decision.at().plus(CONFIRMED_WITHIN).isBefore(eventAt)) {
+            return Stream.empty();
+        }
+        return Stream.of(
+                new Mail(
+                        mails.newId(),
+                        id + "/consent/" + decision.at(),
+                        null,
+                        new Addressee.Customer(id),
+                        decision.agreed()
+                                ? new MailContent.ConsentGiven(decision.at())
+                                : new MailContent.ConsentWithdrawn(decision.at())));
     }
 }

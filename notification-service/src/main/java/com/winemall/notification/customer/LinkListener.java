@@ -6,31 +6,40 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
-import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Writes the mails with a link that confirms an address, resets a password or accepts an
-/// invitation.
+/// Writes the mails with a link that confirms an address, resets a password, claims an account or
+/// accepts an invitation.
 @Component
-class LinkListener extends BatchListener<UserEvent.LinkRequest> {
+class LinkListener extends MailListener<UserEvent.LinkRequest> {
 
     private final Mails mails;
+    private final CustomerCopies customers;
 
-    LinkListener(Mails mails) {
-        super(Topics.USER_LINKS, "links");
+    LinkListener(Mails mails, CustomerCopies customers, MailRetention retention) {
+        super(Topics.USER_LINKS, "links", retention);
         this.mails = mails;
+        this.customers = customers;
     }
 
+    /// A former customer gets no link, because its mail would store the address again.
     @Override
     protected void handle(List<UserEvent.LinkRequest> requests) {
-        mails.write(requests.stream().flatMap(this::mails).toList());
+        var former = customers.whoLeft(requests.stream().map(UserEvent::customerId).toList());
+        mails.write(
+                requests.stream()
+                        .filter(it -> !former.contains(it.customerId()))
+                        .flatMap(this::mails)
+                        .toList());
     }
 
-    Stream<Mail> mails(UserEvent.LinkRequest request) {
+    private Stream<Mail> mails(UserEvent.LinkRequest request) {
         return switch (request) {
             case UserEvent.EmailConfirmationRequested it -> {
                 var cause = it.customerId() + "/" + it.at();
@@ -50,6 +59,11 @@ class LinkListener extends BatchListener<UserEvent.LinkRequest> {
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
                             new MailContent.PasswordReset(it.token()));
+            case UserEvent.AccountClaimRequested it ->
+                    mail(
+                            it.customerId() + "/" + it.at(),
+                            address(it.email(), it.locale()),
+                            new MailContent.AccountClaim(it.token()));
             case UserEvent.StaffInvited it ->
                     mail(
                             it.customerId() + "/" + it.at(),

@@ -1,4 +1,5 @@
-/// Names, addresses and languages of customers, copied from user-service's events.
+/// Names, addresses, languages, groups and consents of customers, copied from user-service's
+/// events.
 @NullMarked
 package com.winemall.notification.customer;
 

@@ -1,6 +1,9 @@
 package com.winemall.notification.mail;
 
 import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A rendered mail.
@@ -14,4 +17,30 @@ public record Email(
         String subject,
         String text,
         String html,
-        @Nullable URI unsubscribe) {}
+        @Nullable URI unsubscribe) {
+
+    private static final int REASON_LENGTH_MAX = 500;
+
+    /// Returns the headers that every provider has to add. The mail's id is the same in both copies
+    /// of a mail that an operator sent again. The two headers of RFC 8058 let a mail program
+    /// unsubscribe with one request.
+    public Map<String, String> headers() {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("X-WineMall-Mail-Id", mail.toString());
+        if (unsubscribe != null) {
+            headers.put("List-Unsubscribe", "<" + unsubscribe + ">");
+            headers.put("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
+        }
+        return headers;
+    }
+
+    /// Turns a provider's error message into the reason of a [SendResult]. It is shortened, and the
+    /// recipient's address, which providers repeat, is left out.
+    public String reason(String message) {
+        var anonymous =
+                Pattern.compile(Pattern.quote(to), Pattern.CASE_INSENSITIVE)
+                        .matcher(message)
+                        .replaceAll("<recipient>");
+        return anonymous.substring(0, Math.min(anonymous.length(), REASON_LENGTH_MAX));
+    }
+}

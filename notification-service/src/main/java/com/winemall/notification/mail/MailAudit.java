@@ -74,6 +74,7 @@ class MailAudit {
                 select cause as order_id, array_agg(distinct kind) as kinds, max(created_at) as since
                 from mail
                 where cause > :after::text
+                  and (:all or cause = any(:ids::text[]))
                   and length(cause) = length(:after::text) -- the order itself, not `<order id>/…`
                   and kind in ('ORDER_ACCEPTED', 'RESERVATION_SERVED', 'OUT_OF_STOCK',
                                'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'ORDER_PAID', 'ORDER_REFUNDED',
@@ -82,5 +83,42 @@ class MailAudit {
                 order by cause
                 limit :limit
                 """);
+    }
+
+    /// The mails about each paid order and each allocation, sent or not. They are named as
+    /// order-service names the mails that are due, with what tells two mails of a kind apart.
+    @Bean
+    AuditFacts writtenMails() {
+        return new AuditFacts(
+                "written-mails",
+                """
+                select id, array(
+                           select concat_ws(' ', kind, case kind
+                               when 'ORDER_READY' then
+                                   floor(extract(epoch from (facts ->> 'collectBy')::timestamptz))::text
+                               when 'ORDER_SHIPPED' then facts ->> 'trackingNumber'
+                               when 'ORDER_REFUNDED' then
+                                   (facts ->> 'amount') || ' '
+                                   || row_number() over (partition by kind, facts ->> 'amount')
+                               when 'WITHDRAWAL_CONFIRMED' then
+                                   floor(extract(epoch from (facts ->> 'requestedAt')::timestamptz) * 1000)::text
+                               when 'ALLOCATION_OFFERED' then customer_id::text end)
+                           from mail
+                           where cause between wanted.id::text and wanted.id || '/z'
+                             and kind in (%1$s)) as items
+                from (select unnest(:ids::uuid[])
+                      union
+                      select left(cause, 36)::uuid
+                      from (select cause from mail
+                            where :all and cause > :after::text || '/z' and kind in (%1$s)
+                            order by cause
+                            limit :limit) as page) as wanted (id)
+                order by id
+                """
+                        .formatted(
+                                """
+                                'ORDER_PAID', 'ORDER_READY', 'ORDER_SHIPPED', 'ORDER_COLLECTED',
+                                'ORDER_REFUNDED', 'WITHDRAWAL_CONFIRMED', 'ALLOCATION_OFFERED'
+                                """));
     }
 }

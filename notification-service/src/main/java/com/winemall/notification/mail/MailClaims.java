@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.settings.CurrentSettings;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -48,16 +49,18 @@ class MailClaims {
 
     private final JdbcClient jdbc;
     private final MailSettings settings;
+    private final CurrentSettings shop;
     private final Pace pace;
 
-    MailClaims(JdbcClient jdbc, MailSettings settings) {
+    MailClaims(JdbcClient jdbc, MailSettings settings, CurrentSettings shop) {
         this.jdbc = jdbc;
         this.settings = settings;
+        this.shop = shop;
         this.pace = new Pace(settings.perSecond(), SLOTS_AHEAD);
     }
 
     /// Claims mails that are due, as many as the rate and the caller allow. If an instance crashes
-    /// before it calls SES, its mails are due again when its lease ends.
+    /// before it calls the provider, its mails are due again when its lease ends.
     List<ClaimedMail> claim(int max) {
         var untilNext = untilNextSlot();
         int slots = Math.min(pace.slots(untilNext), max);
@@ -101,11 +104,14 @@ class MailClaims {
     /// whatever order the messages arrived. A mail that outdates another one waits while the other
     /// is being sent, so that it cannot overtake it. This works because instances claim one after
     /// the other, and see each other's claims.
+    ///
+    /// Reminders of releases wait for all other mails, and announcements come last. The query lists
+    /// the priorities so that the index scan skips the mails of each that are not due yet.
     private List<ClaimedMail> claimDue(int max, Duration untilNext) {
         return jdbc.sql(
                         """
                         with due as materialized (
-                            select m.id, c.email, c.name, c.locale,
+                            select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
                                    case when c.has_left then 'RECIPIENT_LEFT'
                                         when m.expires_at <= now()
                                              or m.expires_at is not null
@@ -118,6 +124,8 @@ class MailClaims {
                                                          from mail earlier, mail later
                                                          where earlier.id = m.id and %1$s)
                                         then 'WITHDRAWN'
+                                        when m.kind = any(:needingConsent::text[]) and c.id is not null
+                                             and c.advertising_consent_at is null then 'WITHDRAWN'
                                         when s.id is not null then 'SUPPRESSED'
                                         else 'SENDING'
                                    end as status,
@@ -131,14 +139,14 @@ class MailClaims {
                                   and s.lifted_at is null
                             where m.status in ('PENDING', 'SENDING')
                               and m.handed_at is null
-                              and m.due_at <= now()
+                              and mail_priority(m.kind) in (0, 1, 2) and m.due_at <= now()
                               and m.kind = any(:kinds::text[])
                               and (m.kind not in ('EVENT_CALLED_OFF', 'QUEUE_CLOSED')
                                    or not exists (select 1
                                                   from mail earlier, mail later
                                                   where later.id = m.id
                                                     and earlier.status = 'SENDING' and %1$s))
-                            order by m.due_at
+                            order by mail_priority(m.kind), m.due_at
                             limit :max
                             for update of m skip locked),
                         claimed as (
@@ -154,22 +162,25 @@ class MailClaims {
                             returning m.id, m.claim, m.kind, m.cause, m.customer_id, m.facts,
                                       m.attempts, m.status, due.name,
                                       coalesce(m.address, due.email) as address,
+                                      due.unsubscribe_token, due.unclaimed,
                                       coalesce(due.locale, m.language) as language)
                         select id, claim, kind, cause, customer_id, facts, attempts, name, address,
-                               language
+                               language,
+                               unsubscribe_token, unclaimed
                         from claimed
                         where status = 'SENDING'
                         """
                                 .formatted(LATER_OUTDATES_EARLIER))
                 .param("kinds", MailKind.NAMES)
+                .param("needingConsent", MailKind.NEEDING_CONSENT)
                 .param("max", max)
                 .param("lease", settings.lease().toMillis())
                 .query((row, number) -> claimed(row, untilNext.plus(pace.length(number))))
                 .list();
     }
 
-    /// Records that the call to SES starts. This must be committed before the call, because from
-    /// then on SES may have the mail, and no other instance may send it.
+    /// Records that the call to the provider starts. This must be committed before the call,
+    /// because from then on the provider may have the mail, and no other instance may send it.
     ///
     /// @return the mails that may be sent: those that are still claimed, have not expired, and
     ///   whose lease is long enough for the call
@@ -191,8 +202,9 @@ class MailClaims {
                 .set();
     }
 
-    /// Marks mails as IN_DOUBT if their lease ended during the call to SES, which usually means
-    /// that their instance crashed. If the instance was only slow, it can still store its result.
+    /// Marks mails as IN_DOUBT if their lease ended during the call to the provider, which usually
+    /// means that their instance crashed. If the instance was only slow, it can still store its
+    /// result.
     ///
     /// @return their ids and kinds
     List<InDoubt> findInDoubt() {
@@ -211,7 +223,7 @@ class MailClaims {
                             set status = case when has_left then 'RECIPIENT_LEFT' else 'IN_DOUBT' end,
                                 claim = case when has_left then null else m.claim end,
                                 handed_at = case when has_left then null else m.handed_at end,
-                                last_error = 'the sending instance crashed during the call to SES at '
+                                last_error = 'the sending instance crashed during the call to the provider at '
                                              || to_char(m.handed_at at time zone 'UTC',
                                                         'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
                             from overdue
@@ -276,7 +288,11 @@ class MailClaims {
                 new Recipient(
                         row.getString("address"),
                         row.getString("name"),
-                        language == null ? settings.staffLanguage() : MailLanguage.of(language)),
+                        language == null
+                                ? settings.staffLanguageIn(shop.get())
+                                : MailLanguage.of(language),
+                        row.getString("unsubscribe_token"),
+                        row.getBoolean("unclaimed")),
                 row.getString("facts"),
                 row.getInt("attempts"),
                 sendIn);
@@ -295,7 +311,7 @@ class MailClaims {
             return switch (result) {
                 case SendResult.Sent _ -> MailStatus.SENT;
                 case SendResult.Postponed _ -> MailStatus.PENDING;
-                case SendResult.Failed _ -> MailStatus.FAILED;
+                case SendResult.Failed _, SendResult.Bounced _ -> MailStatus.FAILED;
                 case SendResult.InDoubt _ -> MailStatus.IN_DOUBT;
             };
         }
@@ -309,6 +325,7 @@ class MailClaims {
                 case SendResult.Sent _ -> null;
                 case SendResult.Postponed(var reason) -> reason;
                 case SendResult.Failed(var reason) -> reason;
+                case SendResult.Bounced(var reason) -> reason;
                 case SendResult.InDoubt(var reason) -> reason;
             };
         }

@@ -10,7 +10,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Mails that are sent at the same time share the commits before and after the call to SES.
+/// Mails that are sent at the same time share the commits before and after the call to the
+/// provider.
 @Configuration(proxyBeanMethods = false)
 class MailCommits {
 

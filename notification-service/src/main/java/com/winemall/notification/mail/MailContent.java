@@ -3,16 +3,20 @@ package com.winemall.notification.mail;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.EventId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.ReplenishmentId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.Titled;
+import com.winemall.contracts.Units;
 import com.winemall.contracts.order.Parcel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The variables of a mail's templates, by name. They are stored as JSON until the mail is sent, so
@@ -27,6 +31,28 @@ public sealed interface MailContent {
 
     /// Caused by an order, or by what happened to one.
     sealed interface AboutOrder extends MailContent {}
+
+    /// Sent only to a customer who consents to advertising at that moment, and otherwise withdrawn.
+    /// Its templates and headers get the customer's link to unsubscribe.
+    sealed interface NeedsConsent extends MailContent {}
+
+    /// About a sale or a queue. Its mail names the wine, if there is one and its title is known.
+    sealed interface AboutOffer extends MailContent {
+
+        /// The name of the sale, of the coupon campaign, or of the wine.
+        String name();
+
+        @Nullable LocalizedText wine();
+
+        default LocalizedText title() {
+            return Objects.requireNonNullElse(wine(), LocalizedText.of(name(), null));
+        }
+
+        /// Returns the merchant's name for the sale, or null if the title says the same.
+        default @Nullable String saleName() {
+            return name().equals(title().en()) || name().equals(title().ko()) ? null : name();
+        }
+    }
 
     /// Returns the delivery cost, which is the part of the total that is not for the wines.
     ///
@@ -93,7 +119,17 @@ public sealed interface MailContent {
             return delivery(total, subtotal, discount);
         }
 
-        public record Line(String name, Amount unitPrice, int quantity) {
+        public record Line(
+                String name,
+                Amount unitPrice,
+                int quantity,
+                @Nullable String nameKo,
+                @Nullable Integer packSize)
+                implements Titled {
+
+            public Quantity units() {
+                return new Quantity(new Units(quantity), packSize);
+            }
 
             public Amount amount() {
                 return unitPrice.times(quantity);
@@ -126,22 +162,44 @@ public sealed interface MailContent {
     /// @param paymentDueAt absent if the customer had not been told it
     record OrderTimedOut(OrderId orderId, @Nullable Instant paymentDueAt) implements AboutOrder {}
 
-    /// @param message the merchant's words
-    record EventCalledOff(String name, String message) implements MailContent {}
+    /// @param message the merchant's words; absent if a release was closed or deleted before it
+    ///   opened
+    record EventCalledOff(String name, @Nullable String message, @Nullable LocalizedText wine)
+            implements AboutOffer {}
 
     /// @param path of the page that shows the place
     /// @param forCoupon true if the queue is for a coupon, false if it is for wine
-    record QueueJoined(String name, long position, String path, boolean forCoupon)
-            implements MailContent {}
+    record QueueJoined(
+            String name,
+            long position,
+            String path,
+            boolean forCoupon,
+            @Nullable LocalizedText wine)
+            implements AboutOffer {}
 
     /// The queue has ended without wine or a coupon for the customer.
     ///
     /// @param forCoupon true if the queue was for a coupon, false if it was for wine
-    record QueueClosed(String name, boolean forCoupon) implements MailContent {}
+    record QueueClosed(String name, boolean forCoupon, @Nullable LocalizedText wine)
+            implements AboutOffer {}
 
     /// @param quantity 0 if the customer can only wish for bottles
-    record AllocationOffered(String name, int quantity, Amount price, Instant until)
-            implements MailContent {
+    /// @param productId absent in mails of the version before
+    /// @param message the merchant's words
+    record AllocationOffered(
+            String name,
+            int quantity,
+            Amount price,
+            Instant until,
+            @Nullable LocalizedText wine,
+            @Nullable Integer packSize,
+            @Nullable ProductId productId,
+            @Nullable String message)
+            implements AboutOffer {
+
+        public Quantity units() {
+            return new Quantity(new Units(quantity), packSize);
+        }
 
         public boolean hasShare() {
             return quantity > 0;
@@ -152,17 +210,27 @@ public sealed interface MailContent {
         }
     }
 
-    record AllocationReminder(String name, int quantity, Amount price, Instant until)
-            implements MailContent {
+    record AllocationReminder(
+            String name,
+            int quantity,
+            Amount price,
+            Instant until,
+            @Nullable LocalizedText wine,
+            @Nullable Integer packSize)
+            implements AboutOffer {
+
+        public Quantity units() {
+            return new Quantity(new Units(quantity), packSize);
+        }
 
         public boolean isOne() {
             return quantity == 1;
         }
     }
 
-    record AllocationWithdrawn(String name) implements MailContent {}
+    record AllocationWithdrawn(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 
-    record WishNotGranted(String name) implements MailContent {}
+    record WishNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 
     record PaymentReminder(OrderId orderId, Amount total, Instant paymentDueAt)
             implements AboutOrder {
@@ -174,6 +242,7 @@ public sealed interface MailContent {
 
     /// The contract in writing, which the law demands by the time the customer has the wine.
     ///
+    /// @param units the bottles of all lines
     /// @param contract absent in mails of the version before
     record OrderPaid(
             OrderId orderId, int units, Amount total, Instant paidAt, @Nullable Contract contract)
@@ -185,10 +254,15 @@ public sealed interface MailContent {
                     : delivery(total, contract.subtotal(), contract.discount());
         }
 
+        public @Nullable OrderId replacedOrder() {
+            return contract == null ? null : contract.replaces();
+        }
+
         /// @param storeName where the order is collected; absent if it is sent, or staff decide
         /// @param toAddress whether it is sent to the address in the order
         /// @param deliveryAddress absent in mails of the version before
         /// @param termsVersion that the customer was shown
+        /// @param replaces the order whose bottles this one replaces at no charge
         public record Contract(
                 List<OrderAccepted.Line> lines,
                 Amount discount,
@@ -196,7 +270,8 @@ public sealed interface MailContent {
                 @Nullable LocalizedText storeAddress,
                 boolean toAddress,
                 @Nullable String termsVersion,
-                @Nullable String deliveryAddress) {
+                @Nullable String deliveryAddress,
+                @Nullable OrderId replaces) {
 
             public Contract {
                 lines = List.copyOf(lines);
@@ -214,8 +289,19 @@ public sealed interface MailContent {
 
     /// @param settlement how staff paid it; absent if the payment provider did
     /// @param message what staff wrote for the customer
+    /// @param removed the wines that are refunded; absent in mails of the version before
+    /// @param kept the wines that the order still has; absent in mails of the version before
+    /// @param repriced what is not refunded because the rest has lost its coupon or free delivery
+    /// @param deduction what staff have chosen not to refund
     record OrderRefunded(
-            OrderId orderId, Amount amount, @Nullable String settlement, @Nullable String message)
+            OrderId orderId,
+            Amount amount,
+            @Nullable String settlement,
+            @Nullable String message,
+            @Nullable List<OrderAccepted.Line> removed,
+            @Nullable List<OrderAccepted.Line> kept,
+            @Nullable Amount repriced,
+            @Nullable Amount deduction)
             implements AboutOrder {}
 
     /// Tells staff who have asked for it about a paid order. It contains no data about the
@@ -247,12 +333,14 @@ public sealed interface MailContent {
 
     /// @param corrected true if an earlier mail had the wrong carrier or number; else absent
     /// @param parcels absent in mails of the version before
+    /// @param lines absent in mails of the version before
     record OrderShipped(
             OrderId orderId,
             String carrier,
             String trackingNumber,
             @Nullable Boolean corrected,
-            @Nullable List<Parcel> parcels)
+            @Nullable List<Parcel> parcels,
+            @Nullable List<OrderAccepted.Line> lines)
             implements AboutOrder {
 
         public List<Parcel> allParcels() {
@@ -272,8 +360,22 @@ public sealed interface MailContent {
 
     record ShipmentWithdrawn(OrderId orderId) implements AboutOrder {}
 
+    record ReadinessWithdrawn(OrderId orderId) implements AboutOrder {}
+
+    /// Confirms the receipt of a withdrawal with its content, date and time. Article 11a of
+    /// Directive 2011/83/EU demands this of a shop that takes withdrawals on its pages.
+    record WithdrawalConfirmed(OrderId orderId, OrderAccepted.Line line, Instant requestedAt)
+            implements AboutOrder {}
+
+    /// @param refused true if staff have refused it, and false if the customer keeps the wine
+    /// @param message the reason that staff wrote for the customer
+    record WithdrawalEnded(
+            OrderId orderId, OrderAccepted.Line line, boolean refused, @Nullable String message)
+            implements AboutOrder {}
+
     /// @param code shown by the customer to collect the order
     /// @param reminder true in the second mail about it; else absent
+    /// @param extended true if an earlier mail had an earlier deadline; else absent
     record OrderReady(
             OrderId orderId,
             String code,
@@ -281,7 +383,8 @@ public sealed interface MailContent {
             LocalizedText storeAddress,
             LocalizedText storeHours,
             Instant collectBy,
-            @Nullable Boolean reminder)
+            @Nullable Boolean reminder,
+            @Nullable Boolean extended)
             implements AboutOrder {
 
         @Override
@@ -316,6 +419,21 @@ public sealed interface MailContent {
     /// @param token of the link that accepts it
     record StaffInvitation(String token) implements MailContent {}
 
+    /// @param token of the link that claims an imported account
+    record AccountClaim(String token) implements MailContent {}
+
+    /// Confirms that the customer has agreed to advertising.
+    record ConsentGiven(Instant decidedAt) implements NeedsConsent {}
+
+    /// Confirms that the customer gets no more advertising.
+    record ConsentWithdrawn(Instant decidedAt) implements MailContent {}
+
+    /// Reminds the customer of a consent that they gave two years ago or earlier.
+    record ConsentRenewal(Instant decidedAt) implements NeedsConsent {}
+
+    /// Shows an administrator that mails arrive, and how they look.
+    record TestMail() implements MailContent {}
+
     /// @param unasked services that did not answer
     record DeadLetters(int total, List<Waiting> waiting, List<String> unasked)
             implements MailContent {
@@ -331,7 +449,77 @@ public sealed interface MailContent {
     }
 
     /// @param available units for sale when the product came back into stock
-    record Restock(ProductId productId, String name, int available) implements MailContent {}
+    record Restock(ProductId productId, String name, int available, @Nullable String nameKo)
+            implements MailContent, Titled {}
+
+    /// A wine with its picture and its price.
+    ///
+    /// @param packSize the bottles in one unit; absent for single bottles
+    record ShownWine(
+            ProductId productId, LocalizedText title, Amount price, @Nullable Integer packSize) {}
+
+    /// The accounts that a release admits. An account needs to meet only one of the conditions.
+    record AccountLimits(@Nullable Instant confirmedBefore, boolean boughtBefore) {}
+
+    /// A release is about to open to the customer.
+    ///
+    /// @param lotteryFrom when the lottery begins to take entries; absent if that is only a moment
+    ///   before the opening
+    /// @param open true if the release had already opened when the mail was written
+    /// @param moved true if an earlier reminder named another time
+    /// @param requested true if the customer asked for this reminder, and false if the customer has
+    ///   a restock notice for the wine
+    record ReleaseReminder(
+            EventId releaseId,
+            ShownWine wine,
+            Instant opensAt,
+            @Nullable Instant lotteryFrom,
+            @Nullable AccountLimits limits,
+            boolean open,
+            boolean moved,
+            boolean requested)
+            implements MailContent {
+
+        public TimeOfDay openingTime() {
+            return new TimeOfDay(opensAt);
+        }
+    }
+
+    /// The merchant's advertising. It goes only to customers who have agreed to it.
+    ///
+    /// @param sale absent if the announcement is about wines on the shelf
+    /// @param test true if it goes to an address that staff have named
+    record Announcement(
+            LocalizedText subject,
+            LocalizedText message,
+            List<ShownWine> wines,
+            @Nullable AnnouncedSale sale,
+            boolean test)
+            implements NeedsConsent {
+
+        public Announcement {
+            wines = List.copyOf(wines);
+        }
+
+        @Override
+        public MailKind kind() {
+            return test ? MailKind.ANNOUNCEMENT_TEST : MailKind.ANNOUNCEMENT;
+        }
+
+        public Announcement asTest() {
+            return new Announcement(subject, message, wines, sale, true);
+        }
+
+        /// @param release true for a release, false for an allocation
+        /// @param opensToAllAt absent unless some customers can enter earlier, at `opensAt`
+        public record AnnouncedSale(
+                EventId id,
+                boolean release,
+                Instant opensAt,
+                @Nullable Instant opensToAllAt,
+                Instant endsAt,
+                @Nullable AccountLimits limits) {}
+    }
 
     /// A customer in a campaign's queue got a coupon.
     ///
@@ -349,13 +537,16 @@ public sealed interface MailContent {
             int quantity,
             int attempts,
             String lastError,
-            Instant failedAt)
-            implements MailContent {}
+            Instant failedAt,
+            @Nullable String nameKo)
+            implements MailContent, Titled {}
 
     /// For the ad manager.
-    record AdSuspension(ProductId productId, String name, Instant depletedAt)
-            implements MailContent {}
+    record AdSuspension(
+            ProductId productId, String name, Instant depletedAt, @Nullable String nameKo)
+            implements MailContent, Titled {}
 
     /// For the ad manager.
-    record AdResumption(ProductId productId, String name, Instant backAt) implements MailContent {}
+    record AdResumption(ProductId productId, String name, Instant backAt, @Nullable String nameKo)
+            implements MailContent, Titled {}
 }

@@ -25,18 +25,29 @@ public enum MailKind {
     ORDER_SHIPPED(MailContent.OrderShipped.class),
     SHIPMENT_WITHDRAWN(MailContent.ShipmentWithdrawn.class),
     ORDER_READY(MailContent.OrderReady.class),
+    READINESS_WITHDRAWN(MailContent.ReadinessWithdrawn.class),
     PICKUP_REMINDER(MailContent.OrderReady.class),
     ORDER_COLLECTED(MailContent.OrderCollected.class),
+    WITHDRAWAL_CONFIRMED(MailContent.WithdrawalConfirmed.class),
+    WITHDRAWAL_ENDED(MailContent.WithdrawalEnded.class),
     BECAME_VIP(MailContent.BecameVip.class),
     EMAIL_CONFIRMATION(MailContent.EmailConfirmation.class),
     EMAIL_CHANGE(MailContent.EmailChange.class),
     PASSWORD_RESET(MailContent.PasswordReset.class),
     STAFF_INVITATION(MailContent.StaffInvitation.class),
+    ACCOUNT_CLAIM(MailContent.AccountClaim.class),
+    CONSENT_GIVEN(MailContent.ConsentGiven.class),
+    CONSENT_WITHDRAWN(MailContent.ConsentWithdrawn.class),
+    CONSENT_RENEWAL(MailContent.ConsentRenewal.class),
+    TEST_MAIL(MailContent.TestMail.class),
     DEAD_LETTERS(MailContent.DeadLetters.class),
     NEW_ORDER(MailContent.NewOrder.class),
     REFUND_FAILED(MailContent.RefundFailed.class),
     PAYMENT_DISPUTED(MailContent.PaymentDisputed.class),
     RESTOCK(MailContent.Restock.class),
+    RELEASE_REMINDER(MailContent.ReleaseReminder.class),
+    ANNOUNCEMENT(MailContent.Announcement.class),
+    ANNOUNCEMENT_TEST(MailContent.Announcement.class),
     COUPON_ARRIVED(MailContent.CouponArrived.class),
     REPLENISHMENT_FAILED(MailContent.ReplenishmentFailed.class),
     AD_SUSPENSION(MailContent.AdSuspension.class),
@@ -46,6 +57,14 @@ public enum MailKind {
     /// left to instances of the newer version that wrote them.
     static final String[] NAMES =
             Arrays.stream(values()).map(MailKind::name).toArray(String[]::new);
+
+    /// The kinds that are sent only to customers who consent to advertising.
+    static final String[] NEEDING_CONSENT =
+            Arrays.stream(values())
+                    .filter(kind ->
+                            MailContent.NeedsConsent.class.isAssignableFrom(kind.contentType))
+                    .map(MailKind::name)
+                    .toArray(String[]::new);
 
     private final Class<? extends MailContent> contentType;
 
@@ -70,6 +89,8 @@ public enum MailKind {
 
     /// File name of its templates without the extension: `order-accepted`.
     public String templateName() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        // A test has to look exactly like the announcement.
+        var shown = this == ANNOUNCEMENT_TEST ? ANNOUNCEMENT : this;
+        return shown.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

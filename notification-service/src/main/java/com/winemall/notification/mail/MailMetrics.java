@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// Counts attempts to send mails by result, and times the calls to SES.
+/// Counts attempts to send mails by result, and times the calls to the provider.
 @Component
 class MailMetrics {
 

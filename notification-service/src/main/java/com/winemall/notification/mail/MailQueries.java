@@ -120,6 +120,7 @@ public class MailQueries {
                         from mail
                         where status in ('PENDING', 'SENDING')
                           and asked_at <= now()
+                          and mail_priority(kind) in (0, 1, 2)
                           and due_at <= now() + interval '5 minutes'
                           and kind = any(:kinds::text[])
                         group by kind
@@ -135,6 +136,26 @@ public class MailQueries {
         return waiting;
     }
 
+    /// Counts the mails of all kinds that are due or being sent.
+    public long backlog() {
+        return waiting().values().stream().mapToLong(Waiting::mails).sum();
+    }
+
+    /// Counts the mails about one cause.
+    public Delivery delivery(String cause) {
+        return jdbc.sql(
+                        """
+                        select count(*) as recipients,
+                               count(*) filter (where status = 'SENT') as sent,
+                               count(*) filter (where status in ('PENDING', 'SENDING')) as waiting
+                        from mail
+                        where cause = :cause
+                        """)
+                .param("cause", cause)
+                .query(Delivery.class)
+                .single();
+    }
+
     /// Returns the payment deadlines of these orders, as the mails to their customers stated them.
     public Map<OrderId, Instant> paymentDeadlines(Set<OrderId> orders) {
         return deadlines(
@@ -146,21 +167,24 @@ public class MailQueries {
         return deadlines(orders, "collectBy", MailKind.ORDER_READY);
     }
 
+    /// If an order has several such mails, the newest one counts.
     private Map<OrderId, Instant> deadlines(Set<OrderId> orders, String name, MailKind... kinds) {
         Map<OrderId, Instant> deadlines = new HashMap<>();
         if (!orders.isEmpty()) {
             jdbc.sql(
                             """
-                            select cause, facts ->> :name as due_at
-                            from mail
-                            where cause = any(:orders::text[]) and kind = any(:kinds::text[])
+                            select wanted.id, facts ->> :name as due_at
+                            from unnest(:orders::text[]) as wanted (id)
+                            join mail on cause between wanted.id and wanted.id || '/z'
+                            where kind = any(:kinds::text[])
+                            order by told_version
                             """)
                     .param("name", name)
                     .param("orders", texts(orders, id -> id))
                     .param("kinds", texts(List.of(kinds), kind -> kind))
                     .query(row -> {
                         deadlines.put(
-                                new OrderId(UUID.fromString(row.getString("cause"))),
+                                new OrderId(UUID.fromString(row.getString("id"))),
                                 Instant.parse(row.getString("due_at")));
                     });
         }
@@ -211,6 +235,10 @@ public class MailQueries {
         }
         return " where " + String.join(" and ", conditions);
     }
+
+    /// How far the mails about one cause are. Those that are neither sent nor waiting were
+    /// withdrawn or suppressed, have failed, or are in doubt.
+    public record Delivery(int recipients, int sent, int waiting) {}
 
     /// A mail in the API for administrators.
     ///

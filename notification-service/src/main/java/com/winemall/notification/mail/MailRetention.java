@@ -45,8 +45,8 @@ public class MailRetention {
     }
 
     /// Deletes everything that contains the addresses of customers who have left: mails that were
-    /// sent to a plain address instead of a member, error texts from SES, delivery addresses, and
-    /// suppressions.
+    /// sent to a plain address instead of a member, error texts from the provider, delivery
+    /// addresses, and suppressions.
     public void forgetAddresses(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
@@ -87,6 +87,11 @@ public class MailRetention {
                                 .formatted(IMPERSONAL_FACTS))
                 .param("customers", texts(customers, id -> id))
                 .update();
+    }
+
+    /// Returns whether the mails about something that happened at this time are still stored.
+    public boolean keepsMailsOf(Instant time) {
+        return time.isAfter(clock.instant().minus(retention.notices()));
     }
 
     /// This runs only every six hours, because it reads the whole table.

@@ -19,12 +19,13 @@ import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
 import org.springframework.stereotype.Component;
 
-/// Sends the mails that are due: claims them, stores that the call to SES starts, calls SES, and
-/// stores the result.
+/// Sends the mails that are due: claims them, stores that the call to the provider starts, calls
+/// the provider, and stores the result.
 ///
-/// SES has no idempotency key, and cannot tell whether it has sent a mail. So a mail whose instance
-/// crashes during the call, or whose answer is lost, becomes IN_DOUBT, and only an operator sends
-/// it again. A mail whose instance crashes before the call is sent when its lease ends.
+/// Neither SES nor SMTP has an idempotency key, or can tell whether a mail was sent. So a mail
+/// whose instance crashes during the call, or whose answer is lost, becomes IN_DOUBT, and only an
+/// operator sends it again. A mail whose instance crashes before the call is sent when its lease
+/// ends.
 @Component
 class MailSender extends LeasedCalls<ClaimedMail> {
 
@@ -38,6 +39,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
     private final MailClaims mails;
     private final EmailWriter writer;
     private final EmailGateway gateway;
+    private final Bounces bounces;
     private final GroupCommit<ClaimedMail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
     private final MailMetrics metrics;
@@ -49,6 +51,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
             MailClaims mails,
             EmailWriter writer,
             EmailGateway gateway,
+            Bounces bounces,
             GroupCommit<ClaimedMail, Boolean> starts,
             GroupCommit<Attempt, Boolean> results,
             MailSettings settings,
@@ -60,6 +63,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
         this.mails = mails;
         this.writer = writer;
         this.gateway = gateway;
+        this.bounces = bounces;
         this.starts = starts;
         this.results = results;
         this.metrics = metrics;
@@ -121,7 +125,7 @@ class MailSender extends LeasedCalls<ClaimedMail> {
     private void finish(ClaimedMail mail, @Nullable String subject, SendResult result) {
         var attempt = attempt(mail, subject, result);
         try {
-            if (!retries.<Boolean>execute(() -> results.commit(attempt))) {
+            if (!retries.<Boolean>execute(() -> store(attempt))) {
                 logged(mail, Level.WARN).log("mail result ignored: claimed by another instance");
                 return;
             }
@@ -141,11 +145,21 @@ class MailSender extends LeasedCalls<ClaimedMail> {
                             .log("mail not sent; will be retried");
             case SendResult.Failed(var reason) ->
                     logged(mail, Level.ERROR).addKeyValue("reason", reason).log("mail failed");
+            case SendResult.Bounced(var reason) ->
+                    logged(mail, Level.WARN).addKeyValue("reason", reason).log("mail bounced");
             case SendResult.InDoubt(var reason) ->
                     logged(mail, Level.WARN)
                             .addKeyValue("reason", reason)
-                            .log("mail in doubt: SES may have sent it");
+                            .log("mail in doubt: the provider may have sent it");
         }
+    }
+
+    /// @return whether the mail was still claimed
+    private boolean store(Attempt attempt) {
+        if (attempt.result() instanceof SendResult.Bounced(var reason)) {
+            bounces.bounced(attempt.mail().id(), attempt.mail().recipient().address(), reason);
+        }
+        return results.commit(attempt);
     }
 
     private Attempt attempt(ClaimedMail mail, @Nullable String subject, SendResult result) {

@@ -1,29 +1,30 @@
 package com.winemall.notification.mail;
 
+import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.ShopSettings;
 import com.winemall.starter.secret.Secret;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;
-import jakarta.validation.constraints.NotBlank;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// @param from sender address, verified at SES
-/// @param staffLanguage of mails to staff
+/// @param from the sender's address, see [FromAddress]; the provider has to accept it
+/// @param staffLanguage of mails to staff; if it is absent, the shop's country decides
 /// @param reminderLead how long before the payment deadline a reminder is sent; there is none if
 ///   less than twice this is left when the order is accepted
 /// @param pickupReminderLead how long before the pick-up deadline a reminder is sent
 /// @param perSecond mails sent in a second, by all instances together; 14 is the limit of a new SES
 ///   account
 /// @param lease how long an instance may take for a mail that it has claimed
-/// @param sendTimeout of one call to SES
+/// @param sendTimeout of one call to the provider
 @Validated
 @ConfigurationProperties("winemall.mail")
 public record MailSettings(
-        @NotBlank String from,
-        @DefaultValue("KO") MailLanguage staffLanguage,
+        @Nullable String from,
+        @Nullable MailLanguage staffLanguage,
         @DefaultValue("1m") Duration reminderLead,
         @DefaultValue("3d") Duration pickupReminderLead,
         @DefaultValue("14") @DecimalMin("0.1") @DecimalMax("10000") double perSecond,
@@ -39,6 +40,26 @@ public record MailSettings(
         if (!reminderLead.isPositive()) {
             throw new IllegalArgumentException("winemall.mail.reminder-lead has to be positive");
         }
+    }
+
+    /// Returns how long this many mails take at the configured rate.
+    public Duration timeToSend(long mails) {
+        return Duration.ofSeconds((long) Math.ceil(mails / perSecond));
+    }
+
+    /// Returns the language of mails to staff. Unless it is set, it is Korean for a shop in Korea
+    /// and English for any other.
+    MailLanguage staffLanguageIn(ShopSettings shop) {
+        if (staffLanguage != null) {
+            return staffLanguage;
+        }
+        return shop.law().isKorean() ? MailLanguage.KO : MailLanguage.EN;
+    }
+
+    /// @throws InvalidSetting if the sender is not set
+    public String requireFrom() {
+        return InvalidSetting.require(
+                "winemall.mail.from", from, "Set it to an address that your mail provider accepts");
     }
 
     /// @param secret key of the links in restock notices, the same for all instances; a new one

@@ -9,10 +9,10 @@ public enum MailStatus {
     /// Claimed by an instance until `due_at`.
     SENDING,
     SENT,
-    /// Rejected by SES, or postponed too often.
+    /// Rejected by the provider, or postponed too often.
     FAILED,
-    /// SES may or may not have sent it: the instance crashed during the call, or the answer was
-    /// lost.
+    /// The provider may or may not have sent it: the instance crashed during the call, or the
+    /// answer was lost.
     IN_DOUBT,
     /// Expired, or not needed any more: a payment reminder for a paid order, a restock notice that
     /// the customer has ended, or the news of a place in a queue that has ended.

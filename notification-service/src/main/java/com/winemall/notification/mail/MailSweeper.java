@@ -40,7 +40,8 @@ class MailSweeper implements DueRows {
             log.atWarn()
                     .addKeyValue("mailId", mail.id())
                     .addKeyValue("kind", mail.kind())
-                    .log("mail in doubt: the sending instance crashed during the call to SES");
+                    .log(
+                            "mail in doubt: the sending instance crashed during the call to the provider");
         }
         mails.releaseOverlooked();
         mails.deleteSettledCauses();

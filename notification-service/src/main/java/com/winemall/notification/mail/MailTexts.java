@@ -2,7 +2,7 @@ package com.winemall.notification.mail;
 
 import org.jspecify.annotations.Nullable;
 
-/// Renders the text of a mail once more, for an operator to read.
+/// Renders mails for an operator to read.
 public interface MailTexts {
 
     /// Leaves out everything that would let the operator act for the recipient: the tokens of
@@ -11,4 +11,9 @@ public interface MailTexts {
     /// @param content the JSON of a [MailContent]
     /// @param name of the recipient
     String read(MailKind kind, String content, @Nullable String name, MailLanguage language);
+
+    /// Renders a mail that is not addressed to any customer yet.
+    MailPreview preview(MailContent content, MailLanguage language);
+
+    record MailPreview(String subject, String text, String html) {}
 }

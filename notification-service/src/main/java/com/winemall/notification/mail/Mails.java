@@ -4,20 +4,21 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.starter.FreshIds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -45,6 +46,9 @@ public class Mails {
     /// Writes mails in the transaction that makes their cause known, once for each kind, cause and
     /// addressee. Rows are inserted in the order of their causes: instances that get the same
     /// messages in a rebalance cannot deadlock.
+    ///
+    /// Staff are told of a cause only once, even if they have another address by the time that its
+    /// message arrives again.
     ///
     /// @return the mails that are new
     public Set<MailId> write(Collection<Mail> mails) {
@@ -85,7 +89,10 @@ public class Mails {
                                           where newer.cause = wanted.cause
                                             and newer.told_by = wanted.told_by
                                             and newer.told_version > wanted.told_version)
-                        order by wanted.cause, wanted.told_version, wanted.customer_id
+                          and (wanted.address is null or wanted.language is not null
+                               or not exists (select 1 from mail told
+                                              where told.cause = wanted.cause and told.kind = wanted.kind))
+                        order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id
                         on conflict on constraint mail_once_for_cause_and_addressee do nothing
                         returning id
                         """
@@ -136,20 +143,38 @@ public class Mails {
     /// Moves the payment deadline in the mails about these orders. Mails that are sent from now on
     /// state the new deadline, and an unsent reminder is postponed by the same amount.
     public void extendPayments(List<PaymentExtended> extensions) {
-        if (extensions.isEmpty()) {
+        var deadlines = extensions.stream().map(it -> Map.entry(it.orderId(), it.paymentDueAt()));
+        extend(
+                "paymentDueAt",
+                List.of(
+                        MailKind.ORDER_ACCEPTED,
+                        MailKind.RESERVATION_SERVED,
+                        MailKind.PAYMENT_REMINDER),
+                deadlines);
+    }
+
+    /// Postpones the reminders to collect these orders, and moves the deadline in them.
+    public void extendPickups(List<OrderReady> extensions) {
+        var deadlines = extensions.stream().map(it -> Map.entry(it.orderId(), it.collectBy()));
+        extend("collectBy", List.of(MailKind.PICKUP_REMINDER), deadlines);
+    }
+
+    /// @param fact the name of the deadline in the content of these kinds of mails
+    private void extend(
+            String fact, List<MailKind> kinds, Stream<Map.Entry<OrderId, Instant>> deadlines) {
+        Map<OrderId, Instant> latest =
+                deadlines.collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey,
+                                Map.Entry::getValue,
+                                BinaryOperator.maxBy(Instant::compareTo)));
+        if (latest.isEmpty()) {
             return;
-        }
-        Map<OrderId, Instant> latest = new HashMap<>();
-        for (var extension : extensions) {
-            latest.merge(
-                    extension.orderId(),
-                    extension.paymentDueAt(),
-                    BinaryOperator.maxBy(Comparator.naturalOrder()));
         }
         jdbc.sql(
                         """
                         update mail
-                        set facts = jsonb_set(facts::jsonb, '{paymentDueAt}',
+                        set facts = jsonb_set(facts::jsonb, array[:fact::text],
                                               to_jsonb(extended.due_text))::json,
                             due_at = case when expires_at is not null and status = 'PENDING'
                                           then due_at + (extended.due - expires_at)
@@ -162,14 +187,16 @@ public class Mails {
                             expires_at = case when expires_at is not null then extended.due end
                         from (
                             select id as locked_id, due_text, due_text::timestamptz as due
-                            from unnest(:orders::text[], :dues::text[]) as wanted (cause, due_text)
-                            join mail using (cause)
-                            where kind in ('ORDER_ACCEPTED', 'RESERVATION_SERVED', 'PAYMENT_REMINDER')
-                              and (facts ->> 'paymentDueAt')::timestamptz < due_text::timestamptz
+                            from unnest(:orders::text[], :dues::text[]) as wanted (order_id, due_text)
+                            join mail on cause in (order_id, order_id || '/pickup')
+                            where kind = any(:kinds::text[])
+                              and (facts ->> :fact::text)::timestamptz < due_text::timestamptz
                             order by id
                             for update of mail) as extended
                         where id = locked_id
                         """)
+                .param("fact", fact)
+                .param("kinds", texts(kinds, kind -> kind))
                 .param("orders", texts(latest.keySet(), id -> id))
                 .param("dues", texts(latest.values(), due -> due))
                 .update();
@@ -190,6 +217,21 @@ public class Mails {
                 .update();
     }
 
+    /// Deletes the reminder about this cause, if it is older than this version and still waits.
+    /// Unlike [#settle], this leaves room for another reminder about the same cause.
+    public void deleteReminder(String cause, long version) {
+        jdbc.sql(
+                        """
+                        delete from mail
+                        where cause = :cause and told_version < :version and expires_at is not null
+                          and status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                          and not exists (select from mail_resend where mail_id = mail.id)
+                        """)
+                .param("cause", cause)
+                .param("version", version)
+                .update();
+    }
+
     /// Withdraws a customer's unsent mails of one kind.
     ///
     /// @return how many were withdrawn
@@ -207,6 +249,44 @@ public class Mails {
                 .param("customer", customer.value())
                 .param("kind", kind.name())
                 .param("prefix", causePrefix)
+                .update();
+    }
+
+    /// Withdraws all unsent mails about this cause.
+    public void withdrawAll(String cause) {
+        jdbc.sql(
+                        """
+                        update mail
+                        set status = 'WITHDRAWN', claim = null
+                        where cause = :cause and handed_at is null
+                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
+                        """)
+                .param("cause", cause)
+                .update();
+    }
+
+    /// Replaces the content of the mails about this cause that still wait.
+    public void rewrite(String cause, MailContent content) {
+        jdbc.sql(
+                        "update mail set facts = :content::json where cause = :cause and status = 'PENDING'")
+                .param("cause", cause)
+                .param("content", json.writeValueAsString(content))
+                .update();
+    }
+
+    /// Deletes those of these mails that still wait. Unlike withdrawing them, this leaves room for
+    /// another mail about the same cause.
+    public void deleteWaiting(Collection<MailId> ids) {
+        if (ids.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        delete from mail
+                        where id = any(:ids::uuid[]) and status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                          and not exists (select from mail_resend where mail_id = mail.id)
+                        """)
+                .param("ids", texts(ids, id -> id))
                 .update();
     }
 
@@ -258,7 +338,7 @@ public class Mails {
                 .update();
     }
 
-    /// Stores what SES reported about a mail after it was sent.
+    /// Stores what the provider reported about a mail after it was sent.
     public void addFeedback(MailId id, String feedback) {
         jdbc.sql("update mail set last_error = :feedback where id = :id")
                 .param("feedback", feedback)

@@ -2,6 +2,7 @@ package com.winemall.notification.mail;
 
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.mail.MailQueries.MailSummary;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -33,13 +34,19 @@ class NotificationController {
     private final MailQueries queries;
     private final MailTexts texts;
     private final MailSettings settings;
+    private final CurrentSettings shop;
 
     NotificationController(
-            Mails mails, MailQueries queries, MailTexts texts, MailSettings settings) {
+            Mails mails,
+            MailQueries queries,
+            MailTexts texts,
+            MailSettings settings,
+            CurrentSettings shop) {
         this.mails = mails;
         this.queries = queries;
         this.texts = texts;
         this.settings = settings;
+        this.shop = shop;
     }
 
     /// The newest first.
@@ -71,7 +78,7 @@ class NotificationController {
         var mail = queries.content(new MailId(id)).orElseThrow(() -> notFound(id));
         var language =
                 mail.language() == null
-                        ? settings.staffLanguage()
+                        ? settings.staffLanguageIn(shop.get())
                         : MailLanguage.of(mail.language());
         return new MailText(texts.read(mail.kind(), mail.json(), mail.name(), language));
     }

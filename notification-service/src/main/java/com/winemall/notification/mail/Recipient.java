@@ -5,4 +5,17 @@ import org.jspecify.annotations.Nullable;
 /// The recipient as known when the mail is sent.
 ///
 /// @param name absent for staff
-public record Recipient(String address, @Nullable String name, MailLanguage language) {}
+/// @param unsubscribeToken absent unless the recipient is a customer who consents to advertising
+/// @param unclaimed whether the recipient has yet to claim an imported account
+public record Recipient(
+        String address,
+        @Nullable String name,
+        MailLanguage language,
+        @Nullable String unsubscribeToken,
+        boolean unclaimed) {
+
+    /// A recipient who can log in, or has no account, and does not consent to advertising.
+    public Recipient(String address, @Nullable String name, MailLanguage language) {
+        this(address, name, language, null, false);
+    }
+}

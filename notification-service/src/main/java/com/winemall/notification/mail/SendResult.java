@@ -12,6 +12,9 @@ public sealed interface SendResult {
     /// Not sent; the provider will never accept this mail.
     record Failed(String reason) implements SendResult {}
 
+    /// Not sent, because the recipient's address does not exist. Later mails to it are suppressed.
+    record Bounced(String reason) implements SendResult {}
+
     /// The request left, and no answer came: the provider may have sent it.
     record InDoubt(String reason) implements SendResult {}
 }

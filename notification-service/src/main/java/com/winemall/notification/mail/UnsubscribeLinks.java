@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/// Links that end the restock notices of one customer for one product without a login. The token is
-/// both ids and their HMAC. It does not expire, since a mail may be read late.
+/// Links that unsubscribe without a login. They do not expire, since a mail may be read late. The
+/// token that ends the restock notices of one customer for one product is both ids and their HMAC.
 @Component
 public class UnsubscribeLinks {
 
@@ -31,6 +31,7 @@ public class UnsubscribeLinks {
                     "winemall.mail.unsubscribe.secret", "these-links-are-for-the-local-mall-only");
 
     private static final String PATH = "/api/restock-subscriptions/unsubscribe?token=";
+    private static final String ADVERTISING_PATH = "/api/advertising/unsubscribe?token=";
     private static final String ALGORITHM = "HmacSHA256";
 
     /// Part of the signed text, so that a signature made for another purpose is not valid here.
@@ -50,6 +51,13 @@ public class UnsubscribeLinks {
 
     public URI to(CustomerId customer, ProductId product) {
         return URI.create(shop + PATH + token(customer, product));
+    }
+
+    /// Returns the link that withdraws the recipient's consent to advertising, or null if there is
+    /// no consent. It leads to user-service, which has issued its token.
+    public @Nullable URI fromAdvertising(Recipient recipient) {
+        var token = recipient.unsubscribeToken();
+        return token == null ? null : URI.create(shop + ADVERTISING_PATH + token);
     }
 
     /// Returns the customer and the product of a token, or empty if the token is not valid.

@@ -1,6 +1,11 @@
 package com.winemall.notification.order;
 
+import static com.winemall.starter.jdbc.Rows.instant;
+
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -18,6 +23,16 @@ class NewOrderRecipients {
         return jdbc.sql("select address from new_order_recipient order by address")
                 .query((row, _) -> row.getString("address"))
                 .list();
+    }
+
+    /// Returns the time at which each address was added.
+    Map<String, Instant> addedAt() {
+        return jdbc
+                .sql("select address, since from new_order_recipient")
+                .query((row, _) -> Map.entry(row.getString("address"), instant(row, "since")))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     void replace(List<String> addresses) {

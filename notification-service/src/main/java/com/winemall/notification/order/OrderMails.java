@@ -8,9 +8,11 @@ import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.notification.mail.Amount;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailContent.OrderAccepted;
+import com.winemall.starter.audit.RestatedEvent;
 import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,8 @@ final class OrderMails {
                             waiting.name(),
                             waiting.position(),
                             "/orders/" + waiting.orderId(),
-                            false);
+                            false,
+                            waiting.title());
             case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockReduced _ -> null;
         };
     }
@@ -49,7 +52,7 @@ final class OrderMails {
                             it.customerId(),
                             new MailContent.OrderPaid(
                                     it.orderId(),
-                                    it.units(),
+                                    it.bottles().count(),
                                     new Amount(it.total()),
                                     it.paidAt(),
                                     contract(it.purchase())));
@@ -60,7 +63,11 @@ final class OrderMails {
                                     it.orderId(),
                                     new Amount(it.amount()),
                                     it.settlement(),
-                                    it.message()));
+                                    it.message(),
+                                    linesIfKnown(it.removed()),
+                                    linesIfKnown(it.kept()),
+                                    amountIfAny(it.repriced()),
+                                    amountIfAny(it.deduction())));
             case OrderEvent.OrderShipped it ->
                     new ToCustomer(
                             it.customerId(),
@@ -69,7 +76,8 @@ final class OrderMails {
                                     it.carrier(),
                                     it.trackingNumber(),
                                     it.corrected(),
-                                    it.parcels()));
+                                    it.parcels(),
+                                    linesIfKnown(it.lines())));
             case OrderEvent.AddressChanged it ->
                     new ToCustomer(
                             it.customerId(),
@@ -78,6 +86,19 @@ final class OrderMails {
             case OrderEvent.ShipmentWithdrawn it ->
                     new ToCustomer(
                             it.customerId(), new MailContent.ShipmentWithdrawn(it.orderId()));
+            case OrderEvent.ReadinessWithdrawn it ->
+                    new ToCustomer(
+                            it.customerId(), new MailContent.ReadinessWithdrawn(it.orderId()));
+            case OrderEvent.WithdrawalRequested it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new MailContent.WithdrawalConfirmed(
+                                    it.orderId(), line(it.line()), it.requestedAt()));
+            case OrderEvent.WithdrawalEnded it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new MailContent.WithdrawalEnded(
+                                    it.orderId(), line(it.line()), it.refused(), it.message()));
             case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, null));
             case OrderEvent.OrderCollected it ->
                     new ToCustomer(
@@ -90,8 +111,11 @@ final class OrderMails {
                     OrderEvent.OrderCancelRequested _,
                     OrderEvent.OrderReduced _,
                     OrderEvent.OrderDelivered _,
+                    OrderEvent.DeliveryWithdrawn _,
+                    OrderEvent.OrderAddedToBox _,
                     OrderEvent.RefundFailed _,
-                    OrderEvent.PaymentDisputed _ ->
+                    OrderEvent.PaymentDisputed _,
+                    OrderEvent.PaymentChargedBack _ ->
                     null;
         };
     }
@@ -135,9 +159,23 @@ final class OrderMails {
         return event instanceof OrderEvent.OrderShipped
                         || event instanceof OrderEvent.AddressChanged
                         || event instanceof OrderEvent.ShipmentWithdrawn
+                        || event instanceof OrderEvent.OrderReady
+                        || event instanceof OrderEvent.ReadinessWithdrawn
+                        || event instanceof OrderEvent.WithdrawalRequested
+                        || event instanceof OrderEvent.WithdrawalEnded
                         || event instanceof OrderEvent.OrderRefunded
                 ? event.orderId() + "/" + event.version()
                 : event.orderId().toString();
+    }
+
+    /// A restated event has the order's present version, which another mail may have in its cause.
+    /// So the audit's name for the mail takes the place of the version.
+    static String causeOf(RestatedEvent restated) {
+        var event = restated.event();
+        var order = event.orderId().toString();
+        return causeOf(event).equals(order)
+                ? order
+                : order + "/" + restated.item().toLowerCase(Locale.ROOT);
     }
 
     /// The pick-up reminder needs a cause of its own. The order's id is the cause of the payment
@@ -160,14 +198,20 @@ final class OrderMails {
                     OrderEvent.OrderShipped _,
                     OrderEvent.ShipmentWithdrawn _,
                     OrderEvent.OrderDelivered _,
+                    OrderEvent.DeliveryWithdrawn _,
                     OrderEvent.OrderReady _,
+                    OrderEvent.ReadinessWithdrawn _,
+                    OrderEvent.WithdrawalRequested _,
+                    OrderEvent.WithdrawalEnded _,
                     OrderEvent.OrderCollected _,
                     OrderEvent.OrderRefunded _ ->
                     true;
             case OrderEvent.OrderPlaced _,
                     OrderEvent.PaymentExtended _,
+                    OrderEvent.OrderAddedToBox _,
                     OrderEvent.RefundFailed _,
-                    OrderEvent.PaymentDisputed _ ->
+                    OrderEvent.PaymentDisputed _,
+                    OrderEvent.PaymentChargedBack _ ->
                     false;
         };
     }
@@ -189,7 +233,8 @@ final class OrderMails {
                 order.storeAddress(),
                 order.storeHours(),
                 order.collectBy(),
-                reminder);
+                reminder,
+                order.extended());
     }
 
     private static MailContent accepted(OrderOutcome.OrderCompleted completed) {
@@ -215,15 +260,30 @@ final class OrderMails {
                         purchase.storeAddress(),
                         purchase.toAddress(),
                         purchase.termsVersion(),
-                        withoutLink(purchase.deliveryAddress()));
+                        withoutLink(purchase.deliveryAddress()),
+                        purchase.replaces());
     }
 
     private static List<OrderAccepted.Line> lines(List<PricedLine> lines) {
-        return lines.stream()
-                .map(line ->
-                        new OrderAccepted.Line(
-                                line.name(), new Amount(line.unitPrice()), line.quantity()))
-                .toList();
+        return lines.stream().map(OrderMails::line).toList();
+    }
+
+    private static OrderAccepted.Line line(PricedLine line) {
+        return new OrderAccepted.Line(
+                line.name(),
+                new Amount(line.unitPrice()),
+                line.quantity(),
+                line.nameKo(),
+                line.packSize());
+    }
+
+    private static @Nullable Amount amountIfAny(@Nullable Long units) {
+        return units == null ? null : new Amount(units);
+    }
+
+    private static @Nullable List<OrderAccepted.Line> linesIfKnown(
+            @Nullable List<PricedLine> lines) {
+        return lines == null ? null : lines(lines);
     }
 
     private static MailContent ended(

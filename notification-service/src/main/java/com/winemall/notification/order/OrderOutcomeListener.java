@@ -10,12 +10,13 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailId;
+import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.restock.RestockNotices;
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.starter.messaging.BatchListener;
+import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,13 +31,13 @@ import org.springframework.stereotype.Component;
 
 /// Mails about orders that wait for their payment or have ended.
 @Component
-class OrderOutcomeListener extends BatchListener<OrderOutcome> {
+class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
     private final Mails mails;
     private final MailQueries queries;
     private final RestockNotices notices;
     private final MailSettings settings;
-    private final ConsumerLaw law;
+    private final CurrentSettings shop;
     private final Clock clock;
 
     OrderOutcomeListener(
@@ -44,14 +45,15 @@ class OrderOutcomeListener extends BatchListener<OrderOutcome> {
             MailQueries queries,
             RestockNotices notices,
             MailSettings settings,
-            ConsumerLaw law,
-            Clock clock) {
-        super(Topics.ORDER_OUTCOMES, "mail");
+            CurrentSettings shop,
+            Clock clock,
+            MailRetention retention) {
+        super(Topics.ORDER_OUTCOMES, "mail", retention);
         this.mails = mails;
         this.queries = queries;
         this.notices = notices;
+        this.shop = shop;
         this.settings = settings;
-        this.law = law;
         this.clock = clock;
     }
 
@@ -60,6 +62,7 @@ class OrderOutcomeListener extends BatchListener<OrderOutcome> {
         var deadlines = missedDeadlines(outcomes);
         List<Mail> wanted = new ArrayList<>();
         Map<MailId, OrderCanceled> outOfStock = new HashMap<>();
+        Map<MailId, OrderId> accepted = new HashMap<>();
         Set<String> settled = new HashSet<>();
         for (var outcome : outcomes) {
             var content = OrderMails.contentOf(outcome, deadlines.get(outcome.orderId()));
@@ -69,16 +72,17 @@ class OrderOutcomeListener extends BatchListener<OrderOutcome> {
             var mail =
                     mail(
                             outcome,
-                            content instanceof MailContent.OrderAccepted accepted
-                                    ? accepted.writtenAt(clock.instant())
+                            content instanceof MailContent.OrderAccepted it
+                                    ? it.writtenAt(clock.instant())
                                     : content,
                             null);
             wanted.add(mail);
             if (outcome instanceof OrderCompleted completed) {
+                accepted.put(mail.id(), completed.orderId());
                 Mail.Schedule.ofPaymentReminder(
                                 completed.paymentDueAt(),
                                 settings.reminderLead(),
-                                law.zone(),
+                                shop.get().zone(),
                                 clock.instant())
                         .map(schedule ->
                                 mail(completed, OrderMails.reminderOf(completed), schedule))
@@ -92,11 +96,13 @@ class OrderOutcomeListener extends BatchListener<OrderOutcome> {
                 settled.add(mail.cause());
             }
         }
-        outOfStock.keySet().retainAll(mails.write(wanted));
+        var written = mails.write(wanted);
+        outOfStock.keySet().retainAll(written);
+        accepted.keySet().retainAll(written);
         // The order of these calls avoids a deadlock: restocks also lock products before
         // subscriptions.
         notices.outOfStock(outOfStock.values());
-        notices.ordered(only(OrderCompleted.class, outcomes));
+        notices.ordered(only(OrderCompleted.class, outcomes), Set.copyOf(accepted.values()));
         mails.settle(settled);
     }
 

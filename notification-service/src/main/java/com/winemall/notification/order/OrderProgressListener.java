@@ -4,15 +4,16 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
-import com.winemall.settings.Merchant;
-import com.winemall.starter.messaging.BatchListener;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.audit.RestatedEvent;
 import com.winemall.starter.outbox.Rush;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import org.springframework.stereotype.Component;
 /// Mails about orders that are paid, sent, collected or refunded, and to the merchant about
 /// payments that need a decision.
 @Component
-class OrderProgressListener extends BatchListener<OrderEvent> {
+class OrderProgressListener extends MailListener<OrderEvent> {
 
     private static final String SOURCE = "order-service";
 
@@ -30,7 +31,7 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
 
     private final Mails mails;
     private final MailSettings settings;
-    private final Merchant merchant;
+    private final CurrentSettings shop;
     private final NewOrderRecipients recipients;
     private final Rush rush;
     private final Clock clock;
@@ -38,14 +39,15 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
     OrderProgressListener(
             Mails mails,
             MailSettings settings,
-            Merchant merchant,
+            CurrentSettings shop,
             NewOrderRecipients recipients,
             Rush rush,
-            Clock clock) {
-        super(Topics.ORDER_EVENTS, "orders");
+            Clock clock,
+            MailRetention retention) {
+        super(Topics.ORDER_EVENTS, "orders", retention);
         this.mails = mails;
+        this.shop = shop;
         this.settings = settings;
-        this.merchant = merchant;
         this.recipients = recipients;
         this.rush = rush;
         this.clock = clock;
@@ -63,12 +65,46 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
                 events.stream()
                         .flatMap(OrderProgressListener::settled)
                         .collect(Collectors.toSet()));
+        var notReady = only(OrderEvent.ReadinessWithdrawn.class, events);
+        notReady.forEach(it -> mails.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
         mails.write(
                 Stream.concat(
-                                events.stream().flatMap(this::mails),
+                                events.stream()
+                                        .filter(it -> !isWithdrawn(it, notReady))
+                                        .flatMap(this::mails),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
         mails.extendPayments(only(OrderEvent.PaymentExtended.class, events));
+        mails.extendPickups(
+                only(OrderEvent.OrderReady.class, events).stream()
+                        .filter(it -> it.extended() != null)
+                        .toList());
+    }
+
+    /// Writes the customers' mails for events that never arrived, and makes up for what these
+    /// events do to reminders.
+    void writeMissing(List<RestatedEvent> restated) {
+        var events = restated.stream().map(RestatedEvent::event).toList();
+        mails.settle(
+                events.stream()
+                        .flatMap(OrderProgressListener::settled)
+                        .collect(Collectors.toSet()));
+        mails.write(
+                restated.stream()
+                        .flatMap(it -> toCustomer(it.event(), OrderMails.causeOf(it)))
+                        .toList());
+        mails.extendPickups(only(OrderEvent.OrderReady.class, events));
+    }
+
+    /// Returns whether the event has a pick-up code that a later event of the same poll has made
+    /// invalid.
+    private static boolean isWithdrawn(
+            OrderEvent event, List<OrderEvent.ReadinessWithdrawn> notReady) {
+        return event instanceof OrderEvent.OrderReady
+                && notReady.stream()
+                        .anyMatch(it ->
+                                it.orderId().equals(event.orderId())
+                                        && it.version() > event.version());
     }
 
     private static Stream<String> settled(OrderEvent event) {
@@ -85,7 +121,12 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
     private Stream<Mail> mails(OrderEvent event) {
         var forMerchant = OrderMails.forMerchant(event);
         if (forMerchant != null) {
-            var to = new Addressee.Staff(Objects.requireNonNull(merchant.email()));
+            var address = shop.get().merchant().email();
+            // A shop that is being set up has no address of its own yet.
+            if (address == null || address.isBlank()) {
+                return Stream.empty();
+            }
+            var to = new Addressee.Staff(address);
             return Stream.of(
                     new Mail(
                             mails.newId(),
@@ -94,12 +135,16 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
                             to,
                             forMerchant));
         }
+        return toCustomer(event, OrderMails.causeOf(event));
+    }
+
+    private Stream<Mail> toCustomer(OrderEvent event, String cause) {
         var progress =
                 Optional.ofNullable(OrderMails.mailOf(event))
                         .map(found ->
                                 new Mail(
                                         mails.newId(),
-                                        OrderMails.causeOf(event),
+                                        cause,
                                         new Mail.Source(SOURCE, event.version()),
                                         new Addressee.Customer(found.customer()),
                                         found.content()))
@@ -109,11 +154,16 @@ class OrderProgressListener extends BatchListener<OrderEvent> {
                 : progress;
     }
 
+    /// An address is not told of orders that were paid before it was added.
     private Stream<Mail> newOrders(List<OrderEvent.OrderPaid> paid) {
-        return paid.isEmpty()
-                ? Stream.empty()
-                : recipients.all().stream()
-                        .flatMap(to -> paid.stream().map(it -> newOrder(it, to)));
+        if (paid.isEmpty()) {
+            return Stream.empty();
+        }
+        return recipients.addedAt().entrySet().stream()
+                .flatMap(to ->
+                        paid.stream()
+                                .filter(it -> !it.paidAt().isBefore(to.getValue()))
+                                .map(it -> newOrder(it, to.getKey())));
     }
 
     private Mail newOrder(OrderEvent.OrderPaid paid, String to) {

@@ -5,8 +5,9 @@ import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
-import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -14,12 +15,12 @@ import org.springframework.stereotype.Component;
 /// Writes mails to customers in a campaign's queue. A customer who gets a coupon at once gets no
 /// mail, because the response to the claim contains the code.
 @Component
-class CouponMailListener extends BatchListener<CouponEvent> {
+class CouponMailListener extends MailListener<CouponEvent> {
 
     private final Mails mails;
 
-    CouponMailListener(Mails mails) {
-        super(Topics.COUPON_EVENTS, "coupons");
+    CouponMailListener(Mails mails, MailRetention retention) {
+        super(Topics.COUPON_EVENTS, "coupons", retention);
         this.mails = mails;
     }
 
@@ -45,9 +46,9 @@ class CouponMailListener extends BatchListener<CouponEvent> {
                     aboutQueue(
                             it,
                             new MailContent.QueueJoined(
-                                    it.campaignName(), it.position(), "/coupons", true));
+                                    it.campaignName(), it.position(), "/coupons", true, null));
             case CouponEvent.CouponQueueLeft it when it.closed() ->
-                    aboutQueue(it, new MailContent.QueueClosed(it.campaignName(), true));
+                    aboutQueue(it, new MailContent.QueueClosed(it.campaignName(), true, null));
             case CouponEvent.CouponAssigned _,
                     CouponEvent.CouponQueued _,
                     CouponEvent.CouponQueueLeft _ ->

@@ -6,8 +6,9 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Amount;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
-import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -18,12 +19,12 @@ import org.springframework.stereotype.Component;
 /// queue has ended or the sale was cancelled. `MailClaims` withdraws such a mail, and relies on the
 /// format of its cause to do so.
 @Component
-class QueueMailListener extends BatchListener<QueueEvent> {
+class QueueMailListener extends MailListener<QueueEvent> {
 
     private final Mails mails;
 
-    QueueMailListener(Mails mails) {
-        super(Topics.ORDER_QUEUES, "queues");
+    QueueMailListener(Mails mails, MailRetention retention) {
+        super(Topics.ORDER_QUEUES, "queues", retention);
         this.mails = mails;
     }
 
@@ -40,31 +41,38 @@ class QueueMailListener extends BatchListener<QueueEvent> {
                 new Addressee.Customer(event.customerId()),
                 switch (event) {
                     case QueueEvent.EventCalledOff it ->
-                            new MailContent.EventCalledOff(it.eventName(), it.message());
+                            new MailContent.EventCalledOff(it.eventName(), it.message(), it.wine());
                     case QueueEvent.QueueJoined it ->
                             new MailContent.QueueJoined(
                                     it.eventName(),
                                     it.position(),
                                     "/events/" + it.eventId(),
-                                    false);
+                                    false,
+                                    it.wine());
                     case QueueEvent.QueueClosed it ->
-                            new MailContent.QueueClosed(it.eventName(), false);
+                            new MailContent.QueueClosed(it.eventName(), false, it.wine());
                     case QueueEvent.AllocationOffered it ->
                             new MailContent.AllocationOffered(
                                     it.eventName(),
                                     it.quantity(),
                                     new Amount(it.price()),
-                                    it.until());
+                                    it.until(),
+                                    it.wine(),
+                                    it.packSize(),
+                                    it.productId(),
+                                    it.message());
                     case QueueEvent.AllocationEnding it ->
                             new MailContent.AllocationReminder(
                                     it.eventName(),
                                     it.quantity(),
                                     new Amount(it.price()),
-                                    it.until());
+                                    it.until(),
+                                    it.wine(),
+                                    it.packSize());
                     case QueueEvent.AllocationWithdrawn it ->
-                            new MailContent.AllocationWithdrawn(it.eventName());
+                            new MailContent.AllocationWithdrawn(it.eventName(), it.wine());
                     case QueueEvent.WishNotGranted it ->
-                            new MailContent.WishNotGranted(it.eventName());
+                            new MailContent.WishNotGranted(it.eventName(), it.wine());
                 },
                 // A reminder is pointless after the end.
                 event instanceof QueueEvent.AllocationEnding it

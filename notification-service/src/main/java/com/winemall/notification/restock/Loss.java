@@ -41,12 +41,14 @@ record Loss(CustomerId customerId, ProductId productId, Instant orderedAt) {
     }
 
     /// An order's id is a UUID of version 7, which contains the time of the order.
-    private static Instant orderedAt(OrderId order, Instant canceledAt) {
+    ///
+    /// @param latest the order was not placed after this time
+    static Instant orderedAt(OrderId order, Instant latest) {
         UUID id = order.value();
         if (id.version() != TIME_ORDERED) {
-            return canceledAt;
+            return latest;
         }
         var orderedAt = Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
-        return orderedAt.isAfter(canceledAt) ? canceledAt : orderedAt;
+        return orderedAt.isAfter(latest) ? latest : orderedAt;
     }
 }

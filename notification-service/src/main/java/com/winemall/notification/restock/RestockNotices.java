@@ -3,6 +3,7 @@ package com.winemall.notification.restock;
 import static java.util.Comparator.comparingLong;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -110,10 +112,19 @@ public class RestockNotices {
                         .toList());
     }
 
-    /// Ends the notices for wines that their customers have ordered.
-    public void ordered(Collection<OrderCompleted> orders) {
+    /// Ends the notices for wines that their customers have ordered. An outcome that may have
+    /// arrived before ends only the notices that are older than its order, because the customer may
+    /// have asked for another one since.
+    ///
+    /// @param certainlyNew the orders whose outcomes have arrived for the first time
+    public void ordered(Collection<OrderCompleted> orders, Set<OrderId> certainlyNew) {
         if (!orders.isEmpty()) {
-            subscriptions.endOrdered(orders);
+            subscriptions.endOrdered(
+                    orders,
+                    it ->
+                            certainlyNew.contains(it.orderId())
+                                    ? null
+                                    : Loss.orderedAt(it.orderId(), it.paymentDueAt()));
         }
     }
 
@@ -149,7 +160,11 @@ public class RestockNotices {
                 causePrefix(restock.productId()) + restock.version(),
                 null,
                 new Addressee.Customer(customer),
-                new MailContent.Restock(restock.productId(), restock.name(), restock.available()));
+                new MailContent.Restock(
+                        restock.productId(),
+                        restock.name(),
+                        restock.available(),
+                        restock.nameKo()));
     }
 
     private static String causePrefix(ProductId product) {

@@ -47,7 +47,8 @@ class RestockSubscriptionController {
     void subscribe(@PathVariable UUID id, Caller caller) {
         if (!subscriptions.subscribe(caller.id(), new ProductId(id))) {
             throw new ProblemException(
-                    NotificationProblem.TOO_MANY_SUBSCRIPTIONS, "End the notice for another wine");
+                    NotificationProblem.TOO_MANY_SUBSCRIPTIONS,
+                    "Cancel the restock notice for another wine first");
         }
     }
 

@@ -10,7 +10,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.notification.mail.MailLanguage;
-import com.winemall.notification.mail.UnsubscribeLinks.Subscription;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +57,12 @@ public class RestockSubscriptions {
                 .sql(
                         """
                         with locked as materialized (
-                            select product_id, version, name, available, at
+                            select product_id, version, name, available, at, name_ko
                             from restock
                             where product_id = any(:products::uuid[])
                             order by product_id
                             for share)
-                        select product_id, version, name, available, at
+                        select product_id, version, name, available, at, name_ko
                         from locked
                         where version > 0
                         """)
@@ -80,15 +80,16 @@ public class RestockSubscriptions {
     Set<ProductId> store(Collection<StockReplenished> restocks) {
         return jdbc.sql(
                         """
-                        insert into restock (product_id, version, name, available, at)
-                        select product_id, version, name, available, at
+                        insert into restock (product_id, version, name, available, at, name_ko)
+                        select product_id, version, name, available, at, name_ko
                         from unnest(:products::uuid[], :versions::bigint[], :names::text[],
-                                    :availables::integer[], :ats::timestamptz[])
-                             as newest (product_id, version, name, available, at)
+                                    :availables::integer[], :ats::timestamptz[], :namesKo::text[])
+                             as newest (product_id, version, name, available, at, name_ko)
                         order by product_id
                         on conflict (product_id) do update
                         set version = excluded.version,
                             name = excluded.name,
+                            name_ko = excluded.name_ko,
                             available = excluded.available,
                             at = excluded.at
                         where restock.version < excluded.version
@@ -97,6 +98,7 @@ public class RestockSubscriptions {
                 .param("products", texts(restocks, StockReplenished::productId))
                 .param("versions", longs(restocks, StockReplenished::version))
                 .param("names", texts(restocks, StockReplenished::name))
+                .param("namesKo", texts(restocks, StockReplenished::nameKo))
                 .param("availables", ints(restocks, StockReplenished::available))
                 .param("ats", texts(restocks, StockReplenished::at))
                 .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
@@ -198,23 +200,29 @@ public class RestockSubscriptions {
     }
 
     /// Deletes subscriptions to products that their customers have ordered.
-    void endOrdered(Collection<OrderCompleted> orders) {
+    ///
+    /// @param madeBefore returns the time from which subscriptions stay, or null if none stays
+    void endOrdered(
+            Collection<OrderCompleted> orders,
+            Function<OrderCompleted, @Nullable Instant> madeBefore) {
         var lines =
                 orders.stream()
                         .flatMap(order ->
                                 order.lines().stream()
                                         .map(line ->
-                                                new Subscription(
-                                                        order.customerId(), line.productId())))
+                                                new Ordered(
+                                                        order.customerId(),
+                                                        line.productId(),
+                                                        madeBefore.apply(order))))
                         .toList();
         jdbc.sql(
                         """
                         with ordered as materialized (
                             select s.product_id, s.customer_id
                             from restock_subscription s
-                            join unnest(:products::uuid[], :customers::uuid[])
-                                 as line (product_id, customer_id) using (product_id, customer_id)
-                            where s.state = 'SUBSCRIBED'
+                            join unnest(:products::uuid[], :customers::uuid[], :times::timestamptz[])
+                                as line (product_id, customer_id, made_before) using (product_id, customer_id)
+                            where s.state = 'SUBSCRIBED' and coalesce(s.since < made_before, true)
                             order by s.product_id, s.customer_id
                             for update of s)
                         delete from restock_subscription s
@@ -222,8 +230,9 @@ public class RestockSubscriptions {
                         where s.product_id = ordered.product_id
                           and s.customer_id = ordered.customer_id
                         """)
-                .param("products", texts(lines, Subscription::product))
-                .param("customers", texts(lines, Subscription::customer))
+                .param("products", texts(lines, Ordered::product))
+                .param("customers", texts(lines, Ordered::customer))
+                .param("times", texts(lines, Ordered::madeBefore))
                 .update();
     }
 
@@ -324,4 +333,6 @@ public class RestockSubscriptions {
                 .query((row, _) -> MailLanguage.of(row.getString("locale")))
                 .optional();
     }
+
+    private record Ordered(CustomerId customer, ProductId product, @Nullable Instant madeBefore) {}
 }

@@ -5,6 +5,7 @@ import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.UnsubscribeLinks;
 import com.winemall.notification.mail.UnsubscribeLinks.Subscription;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -14,6 +15,7 @@ import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -40,12 +42,17 @@ class UnsubscribeController {
                                     StandardCharsets.UTF_8));
     private static final String ONLY_STYLES = "default-src 'none'; style-src 'unsafe-inline'";
 
+    private final CurrentSettings settings;
     private final UnsubscribeLinks links;
     private final RestockNotices notices;
     private final RestockSubscriptions subscriptions;
 
     UnsubscribeController(
-            UnsubscribeLinks links, RestockNotices notices, RestockSubscriptions subscriptions) {
+            CurrentSettings settings,
+            UnsubscribeLinks links,
+            RestockNotices notices,
+            RestockSubscriptions subscriptions) {
+        this.settings = settings;
         this.links = links;
         this.notices = notices;
         this.subscriptions = subscriptions;
@@ -90,9 +97,20 @@ class UnsubscribeController {
     private ResponseEntity<String> page(String name, Subscription subscription) {
         var language =
                 subscriptions.languageOf(subscription.customer()).orElse(MailLanguage.KO).tag();
+        var look = settings.get().look();
+        var colours = look.palette().customProperties();
         var html =
                 PAGES.loadTemplate(language + "/" + name + ".html")
-                        .execute(Map.of("language", language));
+                        .execute(
+                                Map.of(
+                                        "language",
+                                        language,
+                                        "shopName",
+                                        look.name(),
+                                        "accent",
+                                        Objects.requireNonNull(colours.get("--accent")),
+                                        "onAccent",
+                                        Objects.requireNonNull(colours.get("--on-accent"))));
         return ResponseEntity.ok()
                 .contentType(HTML)
                 .header("Content-Security-Policy", ONLY_STYLES)

@@ -5,8 +5,9 @@ import com.winemall.contracts.product.ProductEvent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
-import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,12 +16,12 @@ import org.springframework.stereotype.Component;
 
 /// Writes mails about products. Their cause is the event, by product and version.
 @Component
-class ProductEventListener extends BatchListener<ProductEvent> {
+class ProductEventListener extends MailListener<ProductEvent> {
 
     private final Mails mails;
 
-    ProductEventListener(Mails mails) {
-        super(Topics.PRODUCT_EVENTS, "staff");
+    ProductEventListener(Mails mails, MailRetention retention) {
+        super(Topics.PRODUCT_EVENTS, "staff", retention);
         this.mails = mails;
     }
 
@@ -42,18 +43,24 @@ class ProductEventListener extends BatchListener<ProductEvent> {
                                     it.quantity(),
                                     it.attempts(),
                                     it.lastError(),
-                                    it.at()));
+                                    it.at(),
+                                    it.nameKo()));
             case ProductEvent.AdSuspensionRequested it ->
                     mail(
                             it,
                             it.adManagerEmail(),
-                            new MailContent.AdSuspension(it.productId(), it.name(), it.at()));
+                            new MailContent.AdSuspension(
+                                    it.productId(), it.name(), it.at(), it.nameKo()));
             case ProductEvent.AdResumptionRequested it ->
                     mail(
                             it,
                             it.adManagerEmail(),
-                            new MailContent.AdResumption(it.productId(), it.name(), it.at()));
-            case ProductEvent.StockDepleted _, ProductEvent.StockReplenished _ -> Stream.empty();
+                            new MailContent.AdResumption(
+                                    it.productId(), it.name(), it.at(), it.nameKo()));
+            case ProductEvent.PackSizeChanged _,
+                    ProductEvent.StockDepleted _,
+                    ProductEvent.StockReplenished _ ->
+                    Stream.empty();
         };
     }
 

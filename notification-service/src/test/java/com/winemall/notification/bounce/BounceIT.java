@@ -9,11 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.notification.mail.Bounces;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.ses.SesServer;
-import com.winemall.starter.secret.LocalMall;
+import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
@@ -30,9 +31,11 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -52,6 +55,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ServiceTest
 @ActiveProfiles(LocalMall.PROFILE)
 @TestPropertySource(properties = {"winemall.mail.feedback.topics=" + TestSns.TOPIC})
+@Tag("slow")
 class BounceIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -126,6 +130,23 @@ class BounceIT {
         assertThat(lifted.get("liftedReason").asString()).isEqualTo("the mailbox is back");
         assertThat(lifted.get("liftedBy").asString()).isEqualTo("Tester (" + customer + ")");
         assertThat(suppressions("&inForce=true")).isEmpty();
+        assertThat(failingChecks()).isEmpty();
+    }
+
+    @Test
+    void an_address_that_a_mail_server_refused_gets_no_mails(@Autowired Bounces bounces) {
+        isKnown();
+        var first = write();
+        await().until(() -> status(first).equals("SENT"));
+
+        bounces.bounced(first.id(), address, "550 5.1.1 User unknown");
+        bounces.bounced(first.id(), address, "550 5.1.1 User unknown");
+        var second = write();
+        await().until(() -> status(second).equals("SUPPRESSED"));
+
+        assertThat(mail(second).get("lastError").asString())
+                .startsWith("a mail to this address bounced: 550 5.1.1 User unknown, ");
+        assertThat(suppressions("")).hasSize(1);
         assertThat(failingChecks()).isEmpty();
     }
 

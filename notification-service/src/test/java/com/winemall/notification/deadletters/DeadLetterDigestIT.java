@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
@@ -32,6 +33,7 @@ import org.springframework.test.context.TestPropertySource;
             "winemall.mail.ses.access-key=key",
             "winemall.mail.ses.secret-key=secret"
         })
+@Tag("slow")
 class DeadLetterDigestIT {
 
     private static final String ADDRESS_OF = "winemall.dead-letter-digest.services.";
@@ -73,7 +75,7 @@ class DeadLetterDigestIT {
         IntStream.range(0, 8).parallel().forEach(_ -> digest.sendIfDue());
         await().until(() -> SES.mailsTo("ops@example.com").size() == 1);
         var mail = SES.mailsTo("ops@example.com").getFirst();
-        assertThat(mail.subject()).isEqualTo("[WineMall] Dead letters waiting: 6");
+        assertThat(mail.subject()).isEqualTo("[Test Cellar] Dead letters waiting: 6");
         assertThat(mail.text())
                 .contains("- order-service: 3 of order.outcomes (orders), the oldest from Friday, ")
                 .contains("- order-service: 3 of product.replies (orders)")

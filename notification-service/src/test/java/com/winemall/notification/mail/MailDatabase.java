@@ -49,7 +49,7 @@ final class MailDatabase {
     }
 
     MailClaims claims(MailSettings settings) {
-        return new MailClaims(jdbc, settings);
+        return new MailClaims(jdbc, settings, () -> TestSettings.KOREAN_SHOP);
     }
 
     /// Adds a customer with the address `<id>@example.com`.

@@ -55,7 +55,14 @@ class MailRetentionIT {
         var order = new OrderId(newCustomer().value());
         var contract =
                 new MailContent.OrderPaid.Contract(
-                        List.of(), new Amount(0), null, null, true, "terms-1", "Sejong-daero");
+                        List.of(),
+                        new Amount(0),
+                        null,
+                        null,
+                        true,
+                        "terms-1",
+                        "Sejong-daero",
+                        null);
         database.write(
                 Stream.of(new MailContent.OrderPaid(order, 1, new Amount(1), in(0), contract))
                         .map(content ->

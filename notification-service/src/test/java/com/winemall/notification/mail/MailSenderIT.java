@@ -118,6 +118,22 @@ class MailSenderIT {
     }
 
     @Test
+    void a_mail_that_bounces_at_once_has_failed_and_its_address_is_reported() {
+        var customer = database.customer("ko");
+        var mail = mailTo(customer);
+        database.write(List.of(mail));
+        gateway.answer(_ -> new SendResult.Bounced("550 5.1.1 User unknown"));
+
+        try (var sender = TestSender.start(database, gateway, settings(Map.of()))) {
+            await().until(() -> database.summary(mail).status() == MailStatus.FAILED);
+
+            assertThat(sender.bounced).containsExactly(customer + "@example.com");
+        }
+        assertThat(database.summary(mail).lastError()).isEqualTo("550 5.1.1 User unknown");
+        assertThat(gateway.received()).hasSize(1);
+    }
+
+    @Test
     void a_mail_whose_instance_crashed_during_the_call_is_in_doubt() {
         var settings = shortLease();
         var mail = mailTo(database.customer("ko"));
@@ -140,7 +156,7 @@ class MailSenderIT {
         assertThat(database.summary(mail).attempts()).isEqualTo(1);
         assertThat(database.summary(mail).lastError())
                 .matches(
-                        "the sending instance crashed during the call to SES at"
+                        "the sending instance crashed during the call to the provider at"
                                 + " 20\\d\\d-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z");
     }
 
@@ -202,7 +218,7 @@ class MailSenderIT {
         database.write(List.of(mail));
         var outages = new AtomicInteger(1);
         var mails =
-                new MailClaims(database.jdbc, settings) {
+                new MailClaims(database.jdbc, settings, () -> TestSettings.KOREAN_SHOP) {
                     @Override
                     Set<MailId> startSending(List<ClaimedMail> claimed) {
                         failWhile(outages);
@@ -367,7 +383,7 @@ class MailSenderIT {
         database.write(List.of(mail));
         var outages = new AtomicInteger(3);
         var mails =
-                new MailClaims(database.jdbc, settings) {
+                new MailClaims(database.jdbc, settings, () -> TestSettings.KOREAN_SHOP) {
                     @Override
                     Set<MailId> finish(List<Attempt> attempts) {
                         failWhile(outages);

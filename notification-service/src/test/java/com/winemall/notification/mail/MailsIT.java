@@ -415,7 +415,7 @@ class MailsIT {
                 cause,
                 null,
                 new Customer(customer),
-                new MailContent.Restock(new ProductId(newCustomer().value()), "Barolo", 3));
+                new MailContent.Restock(new ProductId(newCustomer().value()), "Barolo", 3, null));
     }
 
     private int settle(String... causes) {

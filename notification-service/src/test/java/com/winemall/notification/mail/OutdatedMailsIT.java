@@ -20,9 +20,9 @@ class OutdatedMailsIT {
 
     private final Mail joined = joined("noon/queue/7", customer);
     private final Mail closed =
-            mail("noon/queue/7", customer, new MailContent.QueueClosed("Noon", false));
+            mail("noon/queue/7", customer, new MailContent.QueueClosed("Noon", false, null));
     private final Mail calledOff =
-            mail("noon/queue/0", customer, new MailContent.EventCalledOff("Noon", "Corked."));
+            mail("noon/queue/0", customer, new MailContent.EventCalledOff("Noon", "Corked.", null));
 
     @Test
     void a_place_that_is_reported_after_the_call_off_is_withdrawn() {
@@ -37,7 +37,9 @@ class OutdatedMailsIT {
 
     @Test
     void only_the_call_off_is_sent_of_the_mails_that_wait_about_its_sale() {
-        var offer = new MailContent.AllocationOffered("Noon", 3, new Amount(1), SomeMails.DUE);
+        var offer =
+                new MailContent.AllocationOffered(
+                        "Noon", 3, new Amount(1), SomeMails.DUE, null, null, null, null);
         database.write(List.of(joined, closed, mail("noon/queue/8", customer, offer)));
         database.write(List.of(calledOff));
 
@@ -72,7 +74,8 @@ class OutdatedMailsIT {
 
     @Test
     void the_end_of_a_campaign_outdates_the_place_in_its_queue() {
-        var end = mail("spring/queue/9", customer, new MailContent.QueueClosed("Spring", true));
+        var end =
+                mail("spring/queue/9", customer, new MailContent.QueueClosed("Spring", true, null));
 
         database.write(List.of(joined("spring/queue/8", customer), end));
 
@@ -101,7 +104,7 @@ class OutdatedMailsIT {
     }
 
     private Mail joined(String cause, CustomerId to) {
-        return mail(cause, to, new MailContent.QueueJoined("Noon", 5, "/events/noon", false));
+        return mail(cause, to, new MailContent.QueueJoined("Noon", 5, "/events/noon", false, null));
     }
 
     private Mail mail(String cause, CustomerId to, MailContent content) {

@@ -26,8 +26,9 @@ public final class SomeMails {
                     ORDER,
                     List.of(
                             new OrderAccepted.Line(
-                                    "Château Margaux 2015", new Amount(1_250_000), 2),
-                            new OrderAccepted.Line("Riesling Kabinett", new Amount(38_500), 12)),
+                                    "Château Margaux 2015", new Amount(1_250_000), 2, null, null),
+                            new OrderAccepted.Line(
+                                    "Riesling Kabinett", new Amount(38_500), 12, null, null)),
                     new CouponCode("SPRING"),
                     new Amount(2_962_000),
                     new Amount(100_000),

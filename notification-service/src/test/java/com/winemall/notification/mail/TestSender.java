@@ -8,6 +8,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,7 @@ final class TestSender implements AutoCloseable {
 
     final MeterRegistry meters = new SimpleMeterRegistry();
     final Rush rush = new Rush();
+    final List<String> bounced = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final GroupCommit<ClaimedMail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
@@ -45,6 +48,7 @@ final class TestSender implements AutoCloseable {
                         mails,
                         writer,
                         gateway,
+                        (_, address, _) -> bounced.add(address),
                         starts,
                         results,
                         settings,

@@ -1,11 +1,10 @@
 package com.winemall.notification.mail;
 
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.InitialSettings;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.ShopSettings;
 import com.winemall.settings.ShopUrl;
-import java.time.ZoneId;
-import java.util.Currency;
 import java.util.HashMap;
 import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -28,9 +27,10 @@ public final class TestSettings {
 
     public static final ShopUrl SHOP = new ShopUrl("https://shop.winemall.test");
 
-    public static final ConsumerLaw KOREAN_LAW = new ConsumerLaw("KR", ZoneId.of("Asia/Seoul"), 0);
+    public static final ShopSettings KOREAN_SHOP =
+            InitialSettings.of(Map.of("winemall.shop.name", "Test Cellar")).with(MERCHANT);
 
-    public static final ShopCurrency WON = new ShopCurrency(Currency.getInstance("KRW"));
+    public static final ShopCurrency WON = KOREAN_SHOP.currency();
 
     private TestSettings() {}
 

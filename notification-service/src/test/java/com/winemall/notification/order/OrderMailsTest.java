@@ -6,6 +6,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -50,7 +51,7 @@ class OrderMailsTest {
     })
     void the_contract_names_the_address_unless_it_could_become_a_link(
             String address, boolean isNamed) {
-        var purchase = new Purchase(List.of(), 0, null, null, true, null, address);
+        var purchase = new Purchase(List.of(), 0, null, null, true, null, address, null);
 
         var mail =
                 OrderMails.mailOf(
@@ -73,13 +74,16 @@ class OrderMailsTest {
                         10_000,
                         170_000,
                         false,
-                        NOW);
+                        NOW,
+                        null);
 
         assertThat(OrderMails.contentOf(completed, null))
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
-                                List.of(new OrderAccepted.Line("Barolo", new Amount(90_000), 2)),
+                                List.of(
+                                        new OrderAccepted.Line(
+                                                "Barolo", new Amount(90_000), 2, null, null)),
                                 new CouponCode("SPRING"),
                                 new Amount(180_000),
                                 new Amount(10_000),
@@ -138,13 +142,16 @@ class OrderMailsTest {
                         0,
                         180_000,
                         true,
-                        NOW);
+                        NOW,
+                        null);
 
         assertThat(OrderMails.contentOf(completed, null))
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
-                                List.of(new OrderAccepted.Line("Barolo", new Amount(90_000), 2)),
+                                List.of(
+                                        new OrderAccepted.Line(
+                                                "Barolo", new Amount(90_000), 2, null, null)),
                                 null,
                                 new Amount(180_000),
                                 new Amount(0),
@@ -165,20 +172,29 @@ class OrderMailsTest {
         assertThat(
                         OrderMails.mailOf(
                                 new OrderRefunded(
-                                        order, 6, customer, 90_000, NOW, null, null, null)))
+                                        order, 6, customer, 90_000, NOW, null, null, null, null,
+                                        null, null, null)))
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
                                 new MailContent.OrderRefunded(
-                                        order, new Amount(90_000), null, null)));
+                                        order,
+                                        new Amount(90_000),
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        null)));
         assertThat(
                         OrderMails.mailOf(
                                 new OrderShipped(
-                                        order, 5, customer, "CJ", "12-34", NOW, null, null)))
+                                        order, 5, customer, "CJ", "12-34", NOW, null, null, null)))
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
-                                new MailContent.OrderShipped(order, "CJ", "12-34", null, null)));
+                                new MailContent.OrderShipped(
+                                        order, "CJ", "12-34", null, null, null)));
         assertThat(OrderMails.mailOf(new OrderDelivered(order, 7, customer, NOW))).isNull();
         assertThat(OrderMails.mailOf(new PaymentAuthorized(order, 3, NOW))).isNull();
         assertThat(OrderMails.mailOf(new PaymentTimedOut(order, 3, NOW))).isNull();
@@ -196,10 +212,16 @@ class OrderMailsTest {
 
     @Test
     void an_order_in_the_queue_has_its_position() {
-        var waiting = new OrderAwaitingStock(order, 1, customer, wine, "Barolo", 7, NOW);
+        var waiting = new OrderAwaitingStock(order, 1, customer, wine, "Barolo", 7, NOW, "바롤로");
 
         assertThat(OrderMails.contentOf(waiting, null))
-                .isEqualTo(new MailContent.QueueJoined("Barolo", 7, "/orders/" + order, false));
+                .isEqualTo(
+                        new MailContent.QueueJoined(
+                                "Barolo",
+                                7,
+                                "/orders/" + order,
+                                false,
+                                new LocalizedText("바롤로", "Barolo")));
     }
 
     @Test

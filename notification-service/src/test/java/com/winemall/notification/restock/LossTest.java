@@ -58,7 +58,7 @@ class LossTest {
     }
 
     private StockReplenished restock(Instant at) {
-        return new StockReplenished(barolo, 1, "Barolo", 5, at);
+        return new StockReplenished(barolo, 1, "Barolo", 5, at, null);
     }
 
     private OrderCanceled outOfStock(OrderId order) {

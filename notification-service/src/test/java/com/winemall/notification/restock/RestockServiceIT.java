@@ -83,6 +83,7 @@ import org.springframework.transaction.support.TransactionOperations;
             "winemall.mail.ses.secret-key=secret",
             "winemall.restock.subscribe-out-of-stock=true"
         })
+@Tag("slow")
 class RestockServiceIT {
 
     private static final SesServer SES = new SesServer();
@@ -164,9 +165,10 @@ class RestockServiceIT {
                         10,
                         "HTTP 503",
                         stockManager,
-                        now);
-        var suspended = new AdSuspensionRequested(wine, 2, "Barolo", adManager, now);
-        var resumed = new AdResumptionRequested(wine, 6, "Barolo", adManager, now);
+                        now,
+                        null);
+        var suspended = new AdSuspensionRequested(wine, 2, "Barolo", adManager, now, null);
+        var resumed = new AdResumptionRequested(wine, 6, "Barolo", adManager, now, null);
         var unheard = new ReplenishmentId(jane.value());
 
         for (int i = 0; i < 3; i++) {
@@ -175,16 +177,17 @@ class RestockServiceIT {
             PRODUCTS.send("resumed", resumed);
         }
         PRODUCTS.send(
-                new ReplenishmentFailed(wine, 8, unheard, "Barolo", 60, 10, "HTTP 503", null, now));
+                new ReplenishmentFailed(
+                        wine, 8, unheard, "Barolo", 60, 10, "HTTP 503", null, now, null));
 
         await().untilAsserted(() -> {
             assertThat(SES.mailsTo(stockManager))
                     .extracting(SesServer.Request::subject)
-                    .containsExactly("[WineMall] 공장 발주 실패: Barolo");
+                    .containsExactly("[Test Cellar] 공장 발주 실패: Barolo");
             assertThat(SES.mailsTo(adManager))
                     .extracting(SesServer.Request::subject)
                     .containsExactlyInAnyOrder(
-                            "[WineMall] 광고 중단 요청: Barolo", "[WineMall] 광고 재개 요청: Barolo");
+                            "[Test Cellar] 광고 중단 요청: Barolo", "[Test Cellar] 광고 재개 요청: Barolo");
         });
         assertThat(SES.mailsTo(stockManager).getFirst().text()).contains("HTTP 503", "10회");
         assertThat(
@@ -224,8 +227,8 @@ class RestockServiceIT {
         assertThat(mail.subject())
                 .isEqualTo(
                         locale.equals("ko")
-                                ? "[WineMall] 재입고 안내: Barolo"
-                                : "[WineMall] Back in stock: Barolo");
+                                ? "[Test Cellar] 재입고 안내: Barolo"
+                                : "[Test Cellar] Back in stock: Barolo");
         assertThat(mail.text()).contains(SHOP + "/products/" + wine);
         var headers = mail.body().at("/Content/Simple/Headers");
         assertThat(headers.at("/1/Name").asString()).isEqualTo("List-Unsubscribe");
@@ -252,6 +255,22 @@ class RestockServiceIT {
         awaitMails(kim, "RESTOCK", 2);
         awaitMails(lee, "RESTOCK", 2);
         assertThat(mails(jane, "RESTOCK")).as("she has ordered the wine").isEqualTo(1);
+    }
+
+    @Test
+    void an_outcome_that_arrives_again_does_not_end_a_later_notice() {
+        register(jane, "en");
+        var order = new OrderId(UuidCreator.getTimeOrderedEpoch(Instant.now().minusSeconds(60)));
+        var completed = completed(order, Instant.now().plusSeconds(300), false);
+        OUTCOMES.send(completed);
+        awaitMails(jane, "ORDER_ACCEPTED", 1);
+        put(wine).expectStatus().isNoContent();
+
+        OUTCOMES.send(completed);
+        OUTCOMES.sendAfter(completed, lost(jane, newProduct(), newOrder(), Instant.now()));
+        awaitMails(jane, "OUT_OF_STOCK", 1);
+
+        assertThat(isSubscribed()).isTrue();
     }
 
     @Test
@@ -328,7 +347,8 @@ class RestockServiceIT {
         try (var threads = Executors.newFixedThreadPool(3)) {
             for (var one : wines) {
                 var start = new CyclicBarrier(3);
-                var restock = new StockReplenished(one, 1, "Barolo", 5, canceledAt.plusSeconds(1));
+                var restock =
+                        new StockReplenished(one, 1, "Barolo", 5, canceledAt.plusSeconds(1), null);
                 var lost =
                         IntStream.range(0, 4)
                                 .mapToObj(_ -> lost(newCustomer(), one, newOrder(), canceledAt))
@@ -472,7 +492,7 @@ class RestockServiceIT {
         var link = linkIn(tellOfARestock());
         boolean korean = locale.equals("ko");
 
-        assertThat(open(link)).contains(korean ? "해지하시겠습니까?" : "No more mails");
+        assertThat(open(link)).contains(korean ? "해지하시겠습니까?" : "Stop emails");
         assertThat(confirm(link)).contains(korean ? "알림이 해지되었습니다" : "You are unsubscribed");
         assertThat(confirm(link)).contains(korean ? "이미 해지되었습니다" : "You are already unsubscribed");
 
@@ -519,7 +539,7 @@ class RestockServiceIT {
         register(jane, "en");
         put(wine).expectStatus().isNoContent();
 
-        assertThat(open(pathOf(jane))).contains("No more mails about this wine?");
+        assertThat(open(pathOf(jane))).contains("Stop emails about this wine?");
         http.head().uri(pathOf(jane)).exchange().expectStatus().isOk();
 
         assertThat(subscriptions()).isEqualTo(1);
@@ -612,9 +632,11 @@ class RestockServiceIT {
 
         ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, null));
         ORDERS.send("paid", new OrderPaid(order, 5, jane, 2, 170_000, now, null));
-        ORDERS.send(new OrderShipped(order, 6, jane, "CJ", "12-34", now, null, null));
+        ORDERS.send(new OrderShipped(order, 6, jane, "CJ", "12-34", now, null, null, null));
         ORDERS.send(new OrderDelivered(order, 7, jane, now));
-        ORDERS.send(new OrderRefunded(order, 8, jane, 170_000, now, null, null, null));
+        ORDERS.send(
+                new OrderRefunded(
+                        order, 8, jane, 170_000, now, null, null, null, null, null, null, null));
 
         awaitMails(jane, "ORDER_REFUNDED", 1);
         awaitMails(jane, "ORDER_SHIPPED", 1);
@@ -809,7 +831,7 @@ class RestockServiceIT {
     }
 
     private StockReplenished replenished(long version, Instant at) {
-        return new StockReplenished(wine, version, "Barolo", 5, at);
+        return new StockReplenished(wine, version, "Barolo", 5, at, null);
     }
 
     private OrderCanceled lost(CustomerId customer, OrderId order, Instant at) {
@@ -844,7 +866,8 @@ class RestockServiceIT {
                 10_000,
                 170_000,
                 fromLine,
-                dueAt);
+                dueAt,
+                null);
     }
 
     private RestTestClient.BodyContentSpec get(String uri) {

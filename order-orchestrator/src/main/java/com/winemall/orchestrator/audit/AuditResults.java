@@ -10,7 +10,6 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -58,6 +57,17 @@ class AuditResults {
                 .update();
     }
 
+    /// Makes the next audit due after this time at the latest.
+    void scheduleWithin(Duration delay) {
+        jdbc.sql(
+                        """
+                        update shop_audit
+                        set due_at = least(due_at, clock_timestamp() + :wait * interval '1 millisecond')
+                        """)
+                .param("wait", delay.toMillis())
+                .update();
+    }
+
     @Transactional
     void save(List<Check> checks) {
         var broken = checks.stream().filter(check -> !check.holds()).map(Check::name).toList();
@@ -101,7 +111,11 @@ class AuditResults {
                         .map(OffsetDateTime::toInstant);
         var checks =
                 jdbc.sql("select name, holds, detail from shop_audit_check order by position")
-                        .query(new SimplePropertyRowMapper<>(Check.class))
+                        .query((row, _) ->
+                                new Check(
+                                        row.getString("name"),
+                                        row.getBoolean("holds"),
+                                        row.getString("detail")))
                         .list();
         return new Findings(ranAt.orElse(null), checks);
     }

@@ -10,7 +10,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// Audits the shop regularly, on one instance at a time, and updates the metrics on all of them.
+/// Audits what has changed regularly, on one instance at a time, and updates the metrics on all of
+/// them.
 @Component
 class AuditSchedule {
 
@@ -18,6 +19,8 @@ class AuditSchedule {
     private static final Duration LEASE = Duration.ofMinutes(10);
 
     private final ShopAudit audit;
+    private final AuditProgress progress;
+    private final AuditConclusion conclusion;
     private final AuditResults results;
     private final AuditToken token;
     private final AuditMetrics metrics;
@@ -25,11 +28,15 @@ class AuditSchedule {
 
     AuditSchedule(
             ShopAudit audit,
+            AuditProgress progress,
+            AuditConclusion conclusion,
             AuditResults results,
             AuditToken token,
             AuditMetrics metrics,
             AuditSettings settings) {
         this.audit = audit;
+        this.progress = progress;
+        this.conclusion = conclusion;
         this.results = results;
         this.token = token;
         this.metrics = metrics;
@@ -46,8 +53,10 @@ class AuditSchedule {
 
     private void run(OffsetDateTime leaseEnd) {
         try {
-            var checks = audit.run(token.authorization());
-            results.save(checks);
+            var authorization = token.authorization();
+            var scope = progress.changes();
+            var checks =
+                    conclusion.draw(scope, audit.runScheduled(authorization, scope), authorization);
             checks.stream().filter(check -> !check.holds()).forEach(AuditSchedule::log);
             results.scheduleNext(leaseEnd, settings.interval());
         } catch (RestClientException e) {

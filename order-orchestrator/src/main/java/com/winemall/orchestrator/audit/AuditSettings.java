@@ -11,6 +11,7 @@ import org.springframework.validation.annotation.Validated;
 @Validated
 @ConfigurationProperties("winemall.audit")
 record AuditSettings(
+        @NotNull Instances users,
         @NotNull Instances products,
         @NotNull Instances orders,
         @NotNull Instances coupons,

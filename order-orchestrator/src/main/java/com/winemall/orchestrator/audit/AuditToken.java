@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.web.client.RestClient;
 
-/// The access token for scheduled audits. It only allows reading `/audit/**`.
+/// The access token for scheduled audits. It is only accepted for `/audit/**`.
 @Component
 class AuditToken {
 

@@ -2,6 +2,7 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.starter.audit.Check;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -21,12 +22,12 @@ final class EventAudit {
 
     private final Services services;
     private final String authorization;
-    private final int pageSize;
+    private final Selection selection;
 
-    EventAudit(Services services, String authorization, int pageSize) {
+    EventAudit(Services services, String authorization, Selection selection) {
         this.services = services;
         this.authorization = authorization;
-        this.pageSize = pageSize;
+        this.selection = selection;
     }
 
     Check check() {
@@ -73,12 +74,16 @@ final class EventAudit {
         var after = BEFORE_ALL;
         while (true) {
             var page =
-                    services.get(
-                            service,
-                            path + "?after=" + after + "&limit=" + pageSize,
-                            authorization,
-                            type);
-            if (page.length == 0) {
+                    selection.page(
+                            after,
+                            query ->
+                                    List.of(
+                                            services.get(
+                                                    service,
+                                                    path + "?" + query,
+                                                    authorization,
+                                                    type)));
+            if (page.isEmpty()) {
                 return all;
             }
             for (var row : page) {

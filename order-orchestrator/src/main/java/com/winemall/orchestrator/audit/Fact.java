@@ -16,13 +16,18 @@ sealed interface Fact {
     Instant since();
 
     /// @param units on all its lines; 0 until stock is reserved
+    /// @param usesCoupon whether a coupon lowers its price
     record OrderFact(
             @JsonProperty("id") UUID orderId,
             String status,
             @Nullable String reason,
             @Nullable Integer units,
-            @JsonProperty("updatedAt") Instant since)
+            @JsonProperty("updatedAt") Instant since,
+            @Nullable Boolean usesCoupon)
             implements Fact {
+
+        static final Set<String> MAILS_OF_AN_END =
+                Set.of("OUT_OF_STOCK", "ORDER_TIMED_OUT", "ORDER_CANCELED");
 
         boolean isEnded() {
             return Set.of("STOCK_OUT", "TIMEOUT", "CANCELLED").contains(status);
@@ -40,7 +45,7 @@ sealed interface Fact {
         /// The kinds of mail of which the customer must have at least one.
         Set<String> expectedMails() {
             if (isEnded()) {
-                return Set.of("OUT_OF_STOCK", "ORDER_TIMED_OUT", "ORDER_CANCELED");
+                return MAILS_OF_AN_END;
             }
             if (isPaid()) {
                 return Set.of("ORDER_PAID", "ORDER_SHIPPED", "ORDER_REFUNDED");

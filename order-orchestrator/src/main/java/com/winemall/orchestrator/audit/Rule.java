@@ -3,6 +3,7 @@ package com.winemall.orchestrator.audit;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.SagaFact;
 import com.winemall.orchestrator.saga.SagaState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -48,15 +49,25 @@ record Rule(String sentence, Set<Source> needs, BiFunction<Facts, Instant, @Null
                             Set.of(Source.ORDERS, Source.COUPONS),
                             (facts, _) -> endedHoldsCoupon(facts)),
                     new Rule(
+                            "the coupon of every paid order counts as used",
+                            Set.of(Source.ORDERS, Source.COUPONS),
+                            (facts, _) -> paidWithoutCoupon(facts)),
+                    new Rule(
                             "every customer is told when an order is accepted, paid or ended",
                             Set.of(Source.ORDERS, Source.MAILS),
-                            (facts, _) -> customerWithoutMail(facts)));
+                            Rule::customerWithoutMail),
+                    new Rule(
+                            "every order that a customer was told of exists",
+                            Set.of(Source.ORDERS, Source.MAILS),
+                            (facts, _) -> mailWithoutOrder(facts)));
 
     private static @Nullable String disagreement(Facts facts) {
         var order = facts.order();
         var saga = facts.saga();
         if (order == null) {
-            return null;
+            return saga == null || saga.state() == SagaState.ORDER_CANCELED
+                    ? null
+                    : facts.orderId() + " does not exist, its saga is at " + saga.state();
         }
         if (saga == null) {
             return order.orderId() + " is " + order.status() + " and has no saga";
@@ -98,6 +109,16 @@ record Rule(String sentence, Set<Source> needs, BiFunction<Facts, Instant, @Null
         var redemption = facts.redemption();
         return redemption != null && isEnded(facts)
                 ? facts.orderId() + " has ended and uses " + redemption.couponCode()
+                : null;
+    }
+
+    private static @Nullable String paidWithoutCoupon(Facts facts) {
+        var order = facts.order();
+        return order != null
+                        && order.isPaid()
+                        && Boolean.TRUE.equals(order.usesCoupon())
+                        && facts.redemption() == null
+                ? order.orderId() + " has the discount of a coupon that it has not redeemed"
                 : null;
     }
 
@@ -160,10 +181,13 @@ record Rule(String sentence, Set<Source> needs, BiFunction<Facts, Instant, @Null
                 : null;
     }
 
-    /// notification-service itself checks that the mails are sent.
-    private static @Nullable String customerWithoutMail(Facts facts) {
+    /// notification-service itself checks that the mails are sent. An order that has not changed
+    /// for 30 days is left out, because its mails are deleted one day.
+    private static @Nullable String customerWithoutMail(Facts facts, Instant soon) {
         var order = facts.order();
-        if (order == null || order.expectedMails().isEmpty()) {
+        if (order == null
+                || order.expectedMails().isEmpty()
+                || order.since().isBefore(soon.minus(Duration.ofDays(30)))) {
             return null;
         }
         var mails = facts.mails();
@@ -171,6 +195,16 @@ record Rule(String sentence, Set<Source> needs, BiFunction<Facts, Instant, @Null
                 ? null
                 : "%s is %s and its customer got no mail about it"
                         .formatted(order.orderId(), order.status());
+    }
+
+    /// A lost order does not count once its customer has been told that it has ended.
+    private static @Nullable String mailWithoutOrder(Facts facts) {
+        var mails = facts.mails();
+        return facts.order() == null
+                        && mails != null
+                        && Collections.disjoint(mails.kinds(), OrderFact.MAILS_OF_AN_END)
+                ? facts.orderId() + " does not exist, and its customer got a mail about it"
+                : null;
     }
 
     /// An order that does not exist must not hold anything, either.

@@ -6,8 +6,11 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.orchestrator.audit.Fact.SagaFact;
 import com.winemall.orchestrator.saga.SagaState;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -22,6 +25,14 @@ class SagaFacts {
         this.jdbc = jdbc;
     }
 
+    /// The orders whose sagas have changed.
+    Set<UUID> changedSince(Instant since) {
+        return jdbc.sql("select order_id from saga where updated_at >= :since")
+                .param("since", since.atOffset(ZoneOffset.UTC))
+                .query((row, _) -> row.getObject("order_id", UUID.class))
+                .set();
+    }
+
     Map<UUID, SagaFact> of(Collection<UUID> orders) {
         return jdbc
                 .sql(
@@ -29,6 +40,10 @@ class SagaFacts {
                         select order_id, state, updated_at,
                                (data -> 'reservation' ->> 'heldUntil')::timestamptz as held_until
                         from saga
+                        where order_id = any(:ids::uuid[])
+                        union all
+                        select order_id, state, updated_at, null
+                        from archived_saga
                         where order_id = any(:ids::uuid[])
                         """)
                 .param("ids", texts(orders, id -> id))

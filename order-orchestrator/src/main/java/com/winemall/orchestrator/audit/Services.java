@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
@@ -20,10 +23,16 @@ public class Services {
     Services(AuditSettings settings, RestClient.Builder builder) {
         this.addresses =
                 Map.of(
-                        "product-service", settings.products(),
-                        "order-service", settings.orders(),
-                        "coupon-service", settings.coupons(),
-                        "notification-service", settings.notifications());
+                        "user-service",
+                        settings.users(),
+                        "product-service",
+                        settings.products(),
+                        "order-service",
+                        settings.orders(),
+                        "coupon-service",
+                        settings.coupons(),
+                        "notification-service",
+                        settings.notifications());
         var timeouts = new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(45));
         this.http = builder.requestFactory(timeouts.requests()).build();
     }
@@ -42,5 +51,26 @@ public class Services {
                                         .retrieve()
                                         .body(type));
         return Objects.requireNonNull(body, "empty response");
+    }
+
+    /// Sends a request with a JSON body. It may reach several instances, so it must be idempotent.
+    ///
+    /// @throws org.springframework.web.client.RestClientException as [#get] does
+    public <T> ResponseEntity<T> send(
+            HttpMethod method,
+            String service,
+            String target,
+            String authorization,
+            Object body,
+            Class<T> type) {
+        return Objects.requireNonNull(addresses.get(service), service)
+                .ask(address ->
+                        http.method(method)
+                                .uri(URI.create(address + target))
+                                .header(HttpHeaders.AUTHORIZATION, authorization)
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .body(body)
+                                .retrieve()
+                                .toEntity(type));
     }
 }

@@ -5,11 +5,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
@@ -23,74 +24,121 @@ import org.springframework.web.client.RestClientException;
 class ShopAudit {
 
     private static final Duration GRACE = Duration.ofSeconds(10);
+
+    /// In a rush, the consumers that write mails and keep copies fall behind the orders. A finding
+    /// would put these orders on hold, so a scheduled audit waits this long before it takes an
+    /// event for lost. It has to be shorter than [AuditProgress#OVERLAP].
+    private static final Duration LAG_TOLERATED = Duration.ofMinutes(3);
+
     private static final int PAGE_SIZE = 5_000;
-    private static final int SECOND_READINGS_MAX = 50;
+    private static final int SECOND_READINGS_MAX = 1_000;
 
     private static final List<String> SERVICES =
-            List.of("product-service", "order-service", "coupon-service", "notification-service");
-
-    /// PostgreSQL compares UUIDs as unsigned numbers, Java as signed ones.
-    private static final Comparator<UUID> AS_POSTGRES =
-            Comparator.<UUID>comparingLong(id -> id.getMostSignificantBits() + Long.MIN_VALUE)
-                    .thenComparingLong(id -> id.getLeastSignificantBits() + Long.MIN_VALUE);
+            List.of(
+                    "product-service",
+                    "order-service",
+                    "coupon-service",
+                    "notification-service",
+                    "user-service");
 
     private final Services services;
     private final SagaFacts sagas;
+
     private final Clock clock;
 
     ShopAudit(Services services, SagaFacts sagas, Clock clock) {
         this.services = services;
         this.sagas = sagas;
+
         this.clock = clock;
     }
 
-    List<Check> run(String authorization) {
-        return run(authorization, PAGE_SIZE);
+    List<Check> run(String authorization, Scope scope) {
+        return run(authorization, scope, PAGE_SIZE);
     }
 
-    List<Check> run(String authorization, int pageSize) {
+    List<Check> runScheduled(String authorization, Scope scope) {
+        return run(authorization, scope, PAGE_SIZE, LAG_TOLERATED);
+    }
+
+    List<Check> run(String authorization, Scope scope, int pageSize) {
+        return run(authorization, scope, pageSize, GRACE);
+    }
+
+    private List<Check> run(String authorization, Scope scope, int pageSize, Duration lag) {
         List<Check> checks = new ArrayList<>();
+        Set<UUID> changed = new HashSet<>();
         for (var service : SERVICES) {
             try {
+                var query = "";
+                if (scope instanceof Scope.Changes(_, var since, var suspects, _)) {
+                    changed.addAll(
+                            List.of(
+                                    services.get(
+                                            service,
+                                            "/audit/changes?since=" + since,
+                                            authorization,
+                                            UUID[].class)));
+                    query = "?since=" + since + "&suspects=" + Selection.joined(suspects);
+                }
                 checks.addAll(
                         List.of(
                                 services.get(
-                                        service, "/audit/checks", authorization, Check[].class)));
+                                        service,
+                                        "/audit/checks" + query,
+                                        authorization,
+                                        Check[].class)));
             } catch (RestClientException e) {
                 checks.add(new Check(service + " answers", false, reason(e)));
             }
         }
-        checks.addAll(compare(authorization, pageSize));
-        checks.add(new EventAudit(services, authorization, pageSize).check());
+        var selection =
+                switch (scope) {
+                    case Scope.Everything _ -> new Selection.All(pageSize);
+                    case Scope.Changes(_, var since, var suspects, _) -> {
+                        changed.addAll(sagas.changedSince(since));
+                        changed.addAll(suspects);
+                        yield Selection.of(changed);
+                    }
+                };
+        checks.addAll(compare(authorization, scope, selection, pageSize, lag));
+        var copies = new CopyAudit(services, authorization);
+        for (var rule : CopyRule.ALL) {
+            checks.add(copies.check(rule, scope, selection, clock.instant(), GRACE, lag));
+        }
+        checks.add(new EventAudit(services, authorization, selection).check());
+
         return checks;
     }
 
-    private List<Check> compare(String authorization, int pageSize) {
+    private List<Check> compare(
+            String authorization, Scope scope, Selection selection, int pageSize, Duration lag) {
         Map<Source, Cursor> cursors = new EnumMap<>(Source.class);
         for (var source : Source.values()) {
             cursors.put(
                     source,
-                    new Cursor(after -> source.read(services, after, pageSize, authorization)));
+                    new Cursor(after -> source.read(services, selection, after, authorization)));
         }
-        var suspects = suspects(cursors, pageSize);
+        var suspects = suspects(scope, cursors, pageSize, lag);
         return Rule.ALL.stream()
                 .map(rule -> check(rule, suspects, cursors, authorization))
                 .toList();
     }
 
-    private List<Suspect> suspects(Map<Source, Cursor> cursors, int pageSize) {
+    private List<Suspect> suspects(
+            Scope scope, Map<Source, Cursor> cursors, int pageSize, Duration lag) {
         var now = clock.instant();
         List<Suspect> suspects = new ArrayList<>();
         for (var batch = batch(cursors, pageSize);
                 !batch.isEmpty();
                 batch = batch(cursors, pageSize)) {
             for (var facts : batch) {
-                if (!facts.areOlderThan(now.minus(GRACE))) {
-                    continue;
-                }
                 for (var rule : Rule.ALL) {
                     var problem = rule.test().apply(facts, now.plus(GRACE));
-                    if (problem != null) {
+                    var wait = rule.sentence().equals(OutcomeMailRepair.RULE) ? lag : GRACE;
+                    if (problem != null
+                            && (facts.areOlderThan(now.minus(wait))
+                                    || scope.knows(rule.sentence(), facts.orderId()))) {
                         suspects.add(new Suspect(rule, problem, facts));
                     }
                 }
@@ -106,7 +154,7 @@ class ShopAudit {
             var next =
                     cursors.values().stream()
                             .flatMap(cursor -> cursor.next().stream())
-                            .min(AS_POSTGRES);
+                            .min(Selection.AS_POSTGRES);
             if (next.isEmpty()) {
                 break;
             }
@@ -155,7 +203,7 @@ class ShopAudit {
         var needs = suspect.rule().needs();
         Map<Source, Fact> facts = new EnumMap<>(Source.class);
         for (var source : needs) {
-            source.read(services, before(id), 1, authorization).stream()
+            source.read(services, new Selection.All(1), before(id), authorization).stream()
                     .filter(fact -> fact.orderId().equals(id))
                     .forEach(fact -> facts.put(source, fact));
         }

@@ -25,12 +25,11 @@ enum Source {
     }
 
     /// @throws org.springframework.web.client.RestClientException if the service does not answer
-    List<Fact> read(Services services, UUID after, int limit, String authorization) {
-        return List.of(
-                services.get(
-                        service,
-                        path + "?after=" + after + "&limit=" + limit,
-                        authorization,
-                        type));
+    List<Fact> read(Services services, Selection selection, UUID after, String authorization) {
+        return selection.page(
+                after,
+                query ->
+                        List.<Fact>of(
+                                services.get(service, path + "?" + query, authorization, type)));
     }
 }

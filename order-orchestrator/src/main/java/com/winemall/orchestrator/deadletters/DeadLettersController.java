@@ -1,9 +1,9 @@
 package com.winemall.orchestrator.deadletters;
 
+import com.winemall.orchestrator.services.ServiceAddresses;
 import com.winemall.starter.deadletter.DeadLetter;
 import com.winemall.starter.deadletter.DeadLetterView;
 import com.winemall.starter.deadletter.Discard;
-import com.winemall.starter.instances.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -17,21 +17,17 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotEmpty;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.validation.annotation.Validated;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -54,11 +50,11 @@ class DeadLettersController {
                     .thenComparing(letter -> letter.path("id").asString())
                     .reversed();
 
-    private final Settings settings;
+    private final ServiceAddresses settings;
     private final DeadLetterClient client;
     private final JsonMapper json;
 
-    DeadLettersController(Settings settings, DeadLetterClient client, JsonMapper json) {
+    DeadLettersController(ServiceAddresses settings, DeadLetterClient client, JsonMapper json) {
         this.settings = settings;
         this.client = client;
         this.json = json;
@@ -219,11 +215,6 @@ class DeadLettersController {
         return new ProblemException(
                 CommonProblem.SERVICE_UNAVAILABLE, "Not all services can be reached");
     }
-
-    /// @param services that have dead letters, by name
-    @Validated
-    @ConfigurationProperties("winemall.dead-letters")
-    record Settings(@NotEmpty Map<String, Instances> services) {}
 
     /// @param unavailable services whose letters are missing
     record DeadLetterPage(

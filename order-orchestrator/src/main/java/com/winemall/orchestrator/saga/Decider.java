@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.toMap;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
+import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
+import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
@@ -15,11 +17,15 @@ import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
@@ -82,6 +88,7 @@ public final class Decider {
                         0,
                         null,
                         null,
+                        null,
                         false,
                         order.version(),
                         0);
@@ -97,6 +104,8 @@ public final class Decider {
         var transition = new Transition(saga, definitionOf(saga), times, now);
         return switch (message) {
             case ReplyReceived(StockReduced reply) -> StockReductions.confirmed(saga, reply, now);
+            case ReplyReceived(CouponReturned reply) when StockReductions.hasAskedFor(reply) ->
+                    StockReductions.couponReturned(saga, reply, now);
             case EventReceived(OrderReduced event) -> StockReductions.requested(saga, event, now);
             case ReplyReceived(var reply) -> reply(saga, transition, reply);
             case EventReceived(var event) -> event(saga, transition, event);
@@ -127,7 +136,8 @@ public final class Decider {
                 transition.completed(reply);
             }
             case CouponRedeemed redeemed -> {
-                transition.discount(discount(saga, redeemed.discount()));
+                transition.discount(
+                        discount(saga, redeemed.discount()), redeemed.minimumSubtotal());
                 transition.completed(reply);
             }
             case CouponChecked _, StockCommitted _ -> transition.completed(reply);
@@ -178,12 +188,18 @@ public final class Decider {
                     AddressChanged _,
                     OrderShipped _,
                     ShipmentWithdrawn _,
+                    DeliveryWithdrawn _,
+                    ReadinessWithdrawn _,
+                    OrderAddedToBox _,
+                    WithdrawalRequested _,
+                    WithdrawalEnded _,
                     OrderDelivered _,
                     OrderReady _,
                     OrderCollected _,
                     OrderRefunded _,
                     RefundFailed _,
-                    PaymentDisputed _ -> {}
+                    PaymentDisputed _,
+                    PaymentChargedBack _ -> {}
             case OrderReduced _ ->
                     throw new IllegalStateException(event + " does not change the saga");
             case OrderPlaced _ ->

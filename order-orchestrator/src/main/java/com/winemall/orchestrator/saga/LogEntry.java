@@ -26,6 +26,8 @@ public record LogEntry(
         @Nullable Message message,
         Instant at) {
 
+    private static final String RESTATED = "restate-lost-event";
+
     /// An entry about a message that changes nothing in the saga.
     static LogEntry of(
             Kind kind,
@@ -36,6 +38,17 @@ public record LogEntry(
             Instant now) {
         return new LogEntry(
                 kind, saga.state(), step, null, command, null, null, null, null, message, now);
+    }
+
+    /// An entry about an event that was lost, and that a repair has added.
+    ///
+    /// @param at when the event happened, which is before the entries that were added meanwhile
+    static LogEntry restated(Saga saga, Message event, Instant at) {
+        return of(Kind.ORDER, saga, RESTATED, null, event, at);
+    }
+
+    public boolean wasRestated() {
+        return RESTATED.equals(step);
     }
 
     public enum Kind {

@@ -143,7 +143,8 @@ public final class PlaceOrderSaga {
                 saga.discount(),
                 saga.total(),
                 saga.isServedFromQueue(),
-                Objects.requireNonNull(saga.paymentDueAt()));
+                Objects.requireNonNull(saga.paymentDueAt()),
+                saga.couponMinimum());
     }
 
     private static OrderOutcome stockCommitted(Saga saga) {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dueAt when [SagaTimer] acts if no message arrives before
 /// @param answered the command whose reply was used last
 /// @param discount in minor units
+/// @param couponMinimum the subtotal that the redeemed coupon demands, in minor units
 /// @param paymentDueAt the customer's deadline
 /// @param paused whether an operator has paused the saga, which then sends no commands
 /// @param orderVersion of the newest order event that was used
@@ -38,6 +39,7 @@ public record Saga(
         @Nullable CommandId answered,
         @Nullable Reservation reservation,
         long discount,
+        @Nullable Long couponMinimum,
         @Nullable Instant paymentDueAt,
         @Nullable Cancellation cancellation,
         boolean paused,

@@ -17,7 +17,7 @@ public interface SagaQueries {
 
     List<LogEntry> log(OrderId orderId);
 
-    /// Newest first.
+    /// Newest first, without archived sagas.
     ///
     /// @param after the list starts behind this order; null for the newest
     List<Entry> search(Search search, Instant now, @Nullable OrderId after, long offset, int size);

@@ -11,7 +11,7 @@ import java.util.Set;
 public interface Sagas {
 
     /// Locks the sagas of these orders, in the order of their ids. Orders without a saga are
-    /// missing in the result.
+    /// missing in the result. Archived sagas are restored.
     Map<OrderId, Saga> lock(Set<OrderId> orders);
 
     /// Locks sagas whose [Saga#dueAt] has passed, and skips those that are locked already.

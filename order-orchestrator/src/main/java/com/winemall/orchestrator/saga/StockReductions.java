@@ -2,9 +2,12 @@ package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
 import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.StockReply.StockReduced;
 import java.time.Instant;
 import java.util.List;
@@ -12,23 +15,50 @@ import java.util.List;
 /// Passes the reduction of an order on to product-service, and its reply back. The saga itself is
 /// unchanged: the command states what the order has left, so it may arrive at any time and more
 /// than once. order-service repeats its event until it gets the reply.
+///
+/// If the order has become too small for its coupon, the coupon is returned to the customer, too.
 final class StockReductions {
 
     static final String STEP = "reduce-stock";
 
+    private static final String COUPON_STEP = "return-lapsed-coupon";
+
     private StockReductions() {}
 
     static Decision requested(Saga saga, OrderReduced event, Instant now) {
-        var id = new CommandId(saga.orderId() + "/" + STEP + "/" + event.version());
-        List<Message> command =
-                // A paused saga sends no command. order-service repeats the event, so the command
-                // is sent after the pause.
-                saga.paused()
-                        ? List.of()
-                        : List.of(
-                                new ReduceStock(id, saga.orderId(), event.version(), event.left()));
+        // A paused saga sends no command. order-service repeats the event, so the commands are sent
+        // after the pause.
         return relayed(
-                saga, command, LogEntry.of(LogEntry.Kind.ORDER, saga, STEP, null, event, now));
+                saga,
+                saga.paused() ? List.of() : commands(saga, event),
+                LogEntry.of(LogEntry.Kind.ORDER, saga, STEP, null, event, now));
+    }
+
+    private static List<Message> commands(Saga saga, OrderReduced event) {
+        var id = new CommandId(saga.orderId() + "/" + STEP + "/" + event.version());
+        var reduce = new ReduceStock(id, saga.orderId(), event.version(), event.left());
+        var coupon = saga.order().couponCode();
+        return coupon == null || event.couponLapsed() == null
+                ? List.of(reduce)
+                : List.of(
+                        new ReturnCoupon(couponCommandId(saga.orderId()), saga.orderId(), coupon),
+                        reduce);
+    }
+
+    private static CommandId couponCommandId(OrderId order) {
+        return new CommandId(order + "/" + COUPON_STEP);
+    }
+
+    /// Returns whether the reply is about a lapsed coupon, and not about a compensation.
+    static boolean hasAskedFor(CouponReturned reply) {
+        return reply.commandId().equals(couponCommandId(reply.orderId()));
+    }
+
+    static Decision couponReturned(Saga saga, CouponReturned reply, Instant now) {
+        return relayed(
+                saga,
+                List.of(),
+                LogEntry.of(LogEntry.Kind.REPLY, saga, COUPON_STEP, reply.commandId(), reply, now));
     }
 
     static Decision confirmed(Saga saga, StockReduced reply, Instant now) {

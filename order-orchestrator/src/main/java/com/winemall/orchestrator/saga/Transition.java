@@ -36,6 +36,7 @@ final class Transition {
     private @Nullable CommandId answered;
     private @Nullable Reservation reservation;
     private long discount;
+    private @Nullable Long couponMinimum;
     private @Nullable Instant paymentDueAt;
     private @Nullable Cancellation cancellation;
     private boolean paused;
@@ -60,6 +61,7 @@ final class Transition {
         this.answered = saga.answered();
         this.reservation = saga.reservation();
         this.discount = saga.discount();
+        this.couponMinimum = saga.couponMinimum();
         this.paymentDueAt = saga.paymentDueAt();
         this.cancellation = saga.cancellation();
         this.paused = saga.paused();
@@ -105,8 +107,9 @@ final class Transition {
         reservation = new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromLine());
     }
 
-    void discount(long won) {
+    void discount(long won, @Nullable Long minimum) {
         discount = won;
+        couponMinimum = minimum;
     }
 
     void completed(SagaReply reply) {
@@ -164,7 +167,8 @@ final class Transition {
                         awaited.productId(),
                         awaited.name(),
                         awaited.position(),
-                        awaited.waitUntil()));
+                        awaited.waitUntil(),
+                        awaited.nameKo()));
     }
 
     /// Whether the customer would have too little time to pay.
@@ -363,6 +367,7 @@ final class Transition {
                 answered,
                 reservation,
                 discount,
+                couponMinimum,
                 paymentDueAt,
                 cancellation,
                 paused,

@@ -42,6 +42,7 @@ class AuditScheduleIT {
     private final TestClock clock;
     private final SagaFacts sagas;
     private final AuditResults results;
+    private final AuditFindings findings;
     private final JdbcClient jdbc;
     private final RestTestClient http;
     private SimpleMeterRegistry meters;
@@ -51,11 +52,13 @@ class AuditScheduleIT {
             TestClock clock,
             SagaFacts sagas,
             AuditResults results,
+            AuditFindings findings,
             JdbcClient jdbc,
             @LocalServerPort int port) {
         this.clock = clock;
         this.sagas = sagas;
         this.results = results;
+        this.findings = findings;
         this.jdbc = jdbc;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
     }
@@ -105,7 +108,8 @@ class AuditScheduleIT {
 
         assertThat(holds("an invariant of orders")).isZero();
         assertThat(holds("an invariant of products")).isEqualTo(1);
-        assertThat(meters.find(AuditMetrics.HOLDS).gauges()).hasSize(3 + Rule.ALL.size());
+        assertThat(meters.find(AuditMetrics.HOLDS).gauges())
+                .hasSize(3 + Rule.ALL.size() + CopyRule.ALL.size());
         var before = age();
         clock.advance(Duration.ofMinutes(20));
         schedule.runIfDue();
@@ -222,8 +226,16 @@ class AuditScheduleIT {
 
     private AuditSchedule schedule(Duration interval) {
         var settings = services.settings(interval);
+        var progress = new AuditProgress(jdbc, findings, clock);
         return new AuditSchedule(
                 new ShopAudit(new Services(settings, RestClient.builder()), sagas, clock),
+                progress,
+                new AuditConclusion(
+                        List.of(),
+                        findings,
+                        results,
+                        progress,
+                        new Services(settings, RestClient.builder())),
                 results,
                 token(interval, SECRET),
                 new AuditMetrics(meters, clock),

@@ -15,15 +15,18 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The services that the audit reads, with lists that the test fills.
@@ -36,6 +39,7 @@ final class FakeServices implements AutoCloseable {
     private final Map<String, List<Check>> checks = new HashMap<>();
     private final List<String> secrets = new CopyOnWriteArrayList<>();
     private final Set<String> authorizations = ConcurrentHashMap.newKeySet();
+    private final Set<UUID> changed = ConcurrentHashMap.newKeySet();
     private Consumer<String> beforeAnswer = _ -> {};
 
     FakeServices() {
@@ -52,8 +56,16 @@ final class FakeServices implements AutoCloseable {
         list("/products/audit/event-units");
         list("/coupons/audit/live-redemptions");
         list("/notifications/audit/told-customers");
-        for (var service : List.of("/orders", "/products", "/coupons", "/notifications")) {
+        CopyRule.ALL.stream()
+                .flatMap(rule -> Stream.of(rule.original(), rule.copy()))
+                .distinct()
+                .forEach(facts -> list(pathOf(facts)));
+        for (var service :
+                List.of("/users", "/orders", "/products", "/coupons", "/notifications")) {
             checks.put(service, List.of());
+            server.createContext(
+                    service + "/audit/changes",
+                    exchange -> answer(exchange, JSON.writeValueAsBytes(changed)));
             server.createContext(
                     service + "/audit/checks",
                     exchange -> answer(exchange, JSON.writeValueAsBytes(checks.get(service))));
@@ -64,6 +76,7 @@ final class FakeServices implements AutoCloseable {
                     secrets.add(JSON.readTree(exchange.getRequestBody()).get("secret").asString());
                     answer(exchange, "{\"accessToken\":\"good\"}".getBytes(UTF_8));
                 });
+        server.createContext("/orders/audit/findings", exchange -> answer(exchange, new byte[0]));
         server.start();
     }
 
@@ -74,6 +87,7 @@ final class FakeServices implements AutoCloseable {
 
     AuditSettings settings(Duration interval) {
         return new AuditSettings(
+                at("users"),
                 at("products"),
                 at("orders"),
                 at("coupons"),
@@ -101,12 +115,26 @@ final class FakeServices implements AutoCloseable {
         put("/notifications/audit/told-customers", told);
     }
 
+    void knows(CopyRule.FactList list, CopyAudit.Items items) {
+        lists.get(pathOf(list)).put(items.id().toString(), items);
+    }
+
+    private static String pathOf(CopyRule.FactList list) {
+        return "/" + list.service().replace("-service", "s") + "/audit/" + list.name();
+    }
+
     void knows(EventAudit.Event event) {
         lists.get("/orders/audit/sale-events").put(event.eventId().toString(), event);
     }
 
     void knows(EventAudit.Units units) {
         lists.get("/products/audit/event-units").put(units.eventId().toString(), units);
+    }
+
+    /// The services name these ids, and no others, when they are asked what has changed.
+    void haveChanged(Collection<UUID> ids) {
+        changed.clear();
+        changed.addAll(ids);
     }
 
     void forgetsHold(OrderFact order) {
@@ -150,11 +178,17 @@ final class FakeServices implements AutoCloseable {
                 exchange -> {
                     var query = exchange.getRequestURI().getQuery();
                     beforeAnswer.accept(path + "?" + query);
-                    var after = query.replaceAll(".*after=([^&]*).*", "$1");
-                    int limit = Integer.parseInt(query.replaceAll(".*limit=([^&]*).*", "$1"));
-                    var page = list.tailMap(after + "\0").values().stream().limit(limit).toList();
-                    answer(exchange, JSON.writeValueAsBytes(page));
+                    answer(exchange, JSON.writeValueAsBytes(page(list, query)));
                 });
+    }
+
+    private static List<Object> page(SortedMap<String, Object> list, String query) {
+        if (query.startsWith("ids=")) {
+            return list.keySet().stream().filter(query::contains).map(list::get).toList();
+        }
+        var after = query.replaceAll(".*after=([^&]*).*", "$1");
+        int limit = Integer.parseInt(query.replaceAll(".*limit=([^&]*).*", "$1"));
+        return list.tailMap(after + "\0").values().stream().limit(limit).toList();
     }
 
     private void answer(HttpExchange exchange, byte[] body) throws IOException {

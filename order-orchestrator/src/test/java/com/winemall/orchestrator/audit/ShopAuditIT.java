@@ -8,6 +8,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
+import com.winemall.orchestrator.audit.CopyAudit.Items;
 import com.winemall.orchestrator.audit.Fact.LiveHold;
 import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
@@ -19,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +33,7 @@ import org.springframework.web.client.RestClient;
 
 /// The audit of services that agree, that disagree, and that change during the audit.
 @OrchestratorServiceTest
+@Tag("slow")
 class ShopAuditIT {
 
     private static final Duration GRACE = Duration.ofSeconds(10);
@@ -51,12 +55,16 @@ class ShopAuditIT {
 
     private final TestClock clock;
     private final SagaFacts sagas;
+    private final AuditProgress progress;
+    private final AuditFindings findings;
     private final OtherServices mall;
     private FakeServices services;
 
-    ShopAuditIT(TestClock clock, SagaFacts sagas) {
+    ShopAuditIT(TestClock clock, SagaFacts sagas, AuditProgress progress, AuditFindings findings) {
         this.clock = clock;
         this.sagas = sagas;
+        this.progress = progress;
+        this.findings = findings;
         this.mall = new OtherServices(clock);
     }
 
@@ -105,7 +113,9 @@ class ShopAuditIT {
         clock.advance(GRACE.plusMillis(1));
 
         // Each list has several pages.
-        assertThat(audit(2)).hasSize(9).allMatch(Check::holds);
+        assertThat(audit(2))
+                .hasSize(1 + Rule.ALL.size() + CopyRule.ALL.size())
+                .allMatch(Check::holds);
     }
 
     @Test
@@ -218,7 +228,7 @@ class ShopAuditIT {
     void an_order_with_fewer_bottles_than_its_stock() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var fact = orderIs(order, "DELIVERED");
-        services.knows(new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since()));
+        services.knows(new OrderFact(fact.orderId(), fact.status(), null, 1, fact.since(), null));
         services.knows(hold(order, "COMMITTED"));
         clock.advance(GRACE.plusMillis(1));
 
@@ -256,6 +266,88 @@ class ShopAuditIT {
                 .contains(accepted.orderId() + " is NOTPAYED and its customer got no mail about it")
                 .contains(paid.orderId() + " is PREPARING and its customer got no mail about it")
                 .contains(ended.orderId() + " is STOCK_OUT and its customer got no mail about it");
+    }
+
+    @Test
+    void a_scheduled_run_waits_for_mails_that_lag_behind_in_a_rush() {
+        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
+        var id = order.orderId().value();
+        var copied = CopyRule.MAILS.sentence() + " (grace 10 s)";
+        services.knows(orderIs(order, "PREPARING"));
+        services.knows(
+                CopyRule.MAILS.original(),
+                new Items(id, Set.of("ORDER_PAID"), null, clock.instant()));
+
+        clock.advance(Duration.ofMinutes(1));
+        var early = shopAudit().runScheduled("Bearer of the auditor", progress.everything());
+        clock.advance(Duration.ofSeconds(121));
+        var late = shopAudit().runScheduled("Bearer of the auditor", progress.everything());
+
+        assertThat(find(early, TOLD).holds()).isTrue();
+        assertThat(find(early, copied).holds()).isTrue();
+        assertThat(find(late, TOLD).detail()).contains(id.toString());
+        assertThat(find(late, copied).detail()).contains(id.toString());
+    }
+
+    @Test
+    void a_copy_that_lacks_an_item_is_found_unless_it_is_recent_or_arrives_meanwhile() {
+        var rule = CopyRule.MAILS;
+        var ids = Stream.generate(UUID::randomUUID).limit(4).toList();
+        var old = clock.instant().minus(GRACE).minusMillis(1);
+        var due = Set.of("ORDER_PAID", "ORDER_READY 2");
+        for (var id : ids) {
+            var since = id.equals(ids.get(1)) ? clock.instant() : old;
+            services.knows(rule.original(), new Items(id, due, null, since));
+            services.knows(
+                    rule.copy(), new Items(id, Set.of("ORDER_PAID", "ORDER_READY 1"), null, null));
+        }
+        services.knows(rule.copy(), new Items(ids.get(2), due, null, null));
+        services.beforeAnswer(path -> {
+            if (path.contains("/due-mails?ids=")) {
+                services.knows(rule.copy(), new Items(ids.get(3), due, null, null));
+            }
+        });
+
+        assertThat(find(audit(2), rule.sentence() + " (grace 10 s)").detail())
+                .isEqualTo(ids.getFirst() + ": notification-service lacks ORDER_READY");
+    }
+
+    @Test
+    void an_order_whose_mails_may_have_been_deleted_needs_none() {
+        var order = ended();
+        var longAgo = clock.instant().minus(Duration.ofDays(31));
+        services.knows(new OrderFact(order.orderId().value(), "STOCK_OUT", null, 2, longAgo, null));
+        clock.advance(GRACE.plusMillis(1));
+
+        assertThat(check(TOLD).holds()).isTrue();
+    }
+
+    @Test
+    void a_saga_or_a_mail_without_an_order() {
+        var lost = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
+        var settled = ended();
+        services.knows(told(lost, "ORDER_ACCEPTED"));
+        services.knows(told(settled, "ORDER_ACCEPTED", "ORDER_CANCELED"));
+        clock.advance(GRACE.plusMillis(1));
+
+        assertThat(check(AGREE).detail())
+                .isEqualTo(lost.orderId() + " does not exist, its saga is at ORDER_COMPLETED");
+        assertThat(check("every order that a customer was told of exists (grace 10 s)").detail())
+                .isEqualTo(
+                        lost.orderId() + " does not exist, and its customer got a mail about it");
+    }
+
+    @Test
+    void a_finding_stays_while_its_order_changes() {
+        var order = ended();
+        services.knows(orderIs(order, "STOCK_OUT"));
+        services.knows(hold(order, "HELD"));
+        clock.advance(GRACE.plusMillis(1));
+        straysFoundIn(progress.everything());
+
+        services.knows(orderIs(order, "STOCK_OUT"));
+
+        assertThat(straysFoundIn(progress.everything())).containsExactly(order.orderId().value());
     }
 
     @Test
@@ -330,12 +422,74 @@ class ShopAuditIT {
 
     @Test
     void many_offenders_are_counted_and_the_first_are_named() {
-        for (int i = 0; i < 60; i++) {
+        for (int i = 0; i < 110; i++) {
             services.knows(orderIs(mall.anOrder(), "PENDING"));
         }
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(AGREE).detail()).endsWith("; and 10 more");
+    }
+
+    @Test
+    void the_regular_run_finds_what_has_changed_among_many_changes_and_reads_nothing_else() {
+        straysFoundIn(progress.everything());
+        var unchanged = strayHold();
+        var changed = strayHold();
+        services.haveChanged(
+                Stream.concat(Stream.of(changed), Stream.generate(UUID::randomUUID).limit(350))
+                        .toList());
+
+        assertThat(straysFoundIn(progress.changes())).containsExactly(changed);
+        assertThat(straysFoundIn(progress.everything()))
+                .containsExactlyInAnyOrder(changed, unchanged);
+    }
+
+    @Test
+    void a_finding_stays_until_a_run_has_seen_it_mended() {
+        var id = strayHold();
+        straysFoundIn(progress.everything());
+        var finding = findingAbout(id).id();
+
+        assertThat(straysFoundIn(progress.changes())).containsExactly(id);
+        services.forgetsHold(new OrderFact(id, "CANCELLED", null, 2, clock.instant(), null));
+
+        assertThat(straysFoundIn(progress.changes())).isEmpty();
+        assertThat(findings.unresolved()).extracting(Finding::id).doesNotContain(finding);
+    }
+
+    @Test
+    void an_acknowledged_finding_is_neither_checked_nor_resolved_by_the_regular_run() {
+        var id = strayHold();
+        straysFoundIn(progress.everything());
+        findings.acknowledge(findingAbout(id).id(), "It was a test order.", "an operator");
+
+        assertThat(straysFoundIn(progress.changes())).isEmpty();
+        assertThat(findingAbout(id).acknowledgement()).isNotNull();
+    }
+
+    @Test
+    void the_same_changes_are_checked_again_if_a_service_did_not_answer() {
+        straysFoundIn(progress.everything());
+        var since = clock.instant().minus(AuditProgress.OVERLAP);
+        clock.advance(Duration.ofSeconds(1));
+        services.dies("/products/audit/live-holds");
+        services.haveChanged(List.of(strayHold()));
+
+        straysFoundIn(progress.changes());
+
+        assertThat(progress.changes())
+                .isInstanceOfSatisfying(
+                        Scope.Changes.class, scope -> assertThat(scope.since()).isEqualTo(since));
+    }
+
+    @Test
+    void everything_is_checked_while_a_rule_has_more_violations_than_it_names() {
+        straysFoundIn(progress.everything());
+
+        progress.advance(
+                progress.changes(), List.of(Check.of("an invariant", List.of("one is wrong"), 2)));
+
+        assertThat(progress.changes()).isInstanceOf(Scope.Everything.class);
     }
 
     // Helpers.
@@ -348,7 +502,7 @@ class ShopAuditIT {
     }
 
     private OrderFact orderIs(OrderPlaced order, String status) {
-        return new OrderFact(order.orderId().value(), status, null, 2, clock.instant());
+        return new OrderFact(order.orderId().value(), status, null, 2, clock.instant(), null);
     }
 
     private LiveHold hold(OrderPlaced order, String state) {
@@ -372,7 +526,33 @@ class ShopAuditIT {
     }
 
     private List<Check> audit(int pageSize) {
+        return shopAudit().run("Bearer of an operator", progress.everything(), pageSize);
+    }
+
+    /// Runs and stores an audit, and returns the orders that have ended and hold stock.
+    private List<UUID> straysFoundIn(Scope scope) {
+        var checks = shopAudit().run("Bearer of an operator", scope);
+        findings.record(scope, checks);
+        progress.advance(scope, checks);
+        return Check.idsIn(find(checks, NO_STOCK_OF_ENDED).detail()).toList();
+    }
+
+    private Finding findingAbout(UUID id) {
+        return findings.unresolved().stream()
+                .filter(it -> it.subject().equals(id.toString()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private ShopAudit shopAudit() {
         var others = new Services(services.settings(Duration.ZERO), RestClient.builder());
-        return new ShopAudit(others, sagas, clock).run("Bearer of an operator", pageSize);
+        return new ShopAudit(others, sagas, clock);
+    }
+
+    /// A hold of an order that does not exist, which breaks a rule.
+    private UUID strayHold() {
+        var id = UUID.randomUUID();
+        services.knows(new LiveHold(id, "HELD", 2, clock.instant().minusSeconds(60)));
+        return id;
     }
 }

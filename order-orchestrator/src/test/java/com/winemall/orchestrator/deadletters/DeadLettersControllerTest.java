@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.orchestrator.deadletters.FakeDeadLetters.Letter;
+import com.winemall.orchestrator.services.ServiceAddresses;
 import com.winemall.starter.instances.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Paging;
@@ -32,7 +33,7 @@ class DeadLettersControllerTest {
     private final FakeDeadLetters products = new FakeDeadLetters("product-service");
     private final DeadLettersController controller =
             new DeadLettersController(
-                    new DeadLettersController.Settings(services()),
+                    new ServiceAddresses(services()),
                     new DeadLetterClient(RestClient.builder()),
                     JSON);
 

@@ -133,7 +133,8 @@ class DeciderTest {
                                 0,
                                 60_000,
                                 false,
-                                NOON.plus(PAYMENT_WINDOW)));
+                                NOON.plus(PAYMENT_WINDOW),
+                                null));
     }
 
     @Test
@@ -252,7 +253,8 @@ class DeciderTest {
                                 WINE,
                                 "Almaviva",
                                 3,
-                                order.waitUntil()));
+                                order.waitUntil(),
+                                null));
     }
 
     @Test
@@ -583,6 +585,10 @@ class DeciderTest {
                                         NOON,
                                         null,
                                         null,
+                                        null,
+                                        null,
+                                        null,
+                                        null,
                                         null))
                         .saga();
 
@@ -607,6 +613,10 @@ class DeciderTest {
                                 order.customerId(),
                                 60_000,
                                 NOON,
+                                null,
+                                null,
+                                null,
+                                null,
                                 null,
                                 null,
                                 null));
@@ -1083,7 +1093,8 @@ class DeciderTest {
                 WINE,
                 "Almaviva",
                 position,
-                order.waitUntil());
+                order.waitUntil(),
+                null);
     }
 
     private static StockReleased released(OrderPlaced order) {
@@ -1096,7 +1107,7 @@ class DeciderTest {
 
     private static CouponRedeemed redeemed(OrderPlaced order, long discount) {
         return new CouponRedeemed(
-                command(order, "apply-coupon", "forward"), order.orderId(), discount);
+                command(order, "apply-coupon", "forward"), order.orderId(), discount, null);
     }
 
     private static CouponChecked checked(OrderPlaced order) {

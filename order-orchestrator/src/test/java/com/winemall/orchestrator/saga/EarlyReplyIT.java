@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,6 +31,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 /// after a redrive or a restored backup. It is stored until the saga exists, and does not block
 /// others.
 @OrchestratorServiceTest
+@Tag("slow")
 class EarlyReplyIT {
 
     private static final int ORDERS = 160;

@@ -104,7 +104,8 @@ class PlaceOrderIT {
                                 0,
                                 60_000,
                                 false,
-                                clock.instant().plus(PAYMENT_WINDOW)));
+                                clock.instant().plus(PAYMENT_WINDOW),
+                                null));
         assertThat(mall.commandIds(order))
                 .containsExactly(command(order, "check-stock", "forward").value());
     }
@@ -138,7 +139,8 @@ class PlaceOrderIT {
                                 5_000,
                                 55_000,
                                 false,
-                                clock.instant().plus(PAYMENT_WINDOW)));
+                                clock.instant().plus(PAYMENT_WINDOW),
+                                null));
     }
 
     @Test
@@ -258,7 +260,8 @@ class PlaceOrderIT {
                                 WINE,
                                 "Almaviva",
                                 3,
-                                order.waitUntil()),
+                                order.waitUntil(),
+                                null),
                         new OrderAwaitingStock(
                                 order.orderId(),
                                 3,
@@ -266,7 +269,8 @@ class PlaceOrderIT {
                                 WINE,
                                 "Almaviva",
                                 1,
-                                order.waitUntil()));
+                                order.waitUntil(),
+                                null));
         assertThat(completed.servedFromLine()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(clock.instant().plus(RESERVATION_WINDOW));
     }

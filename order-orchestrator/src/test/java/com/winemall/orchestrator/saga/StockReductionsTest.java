@@ -14,14 +14,18 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
 import com.winemall.contracts.product.StockCommand.ReduceStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
+import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
+import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReduced;
@@ -61,6 +65,50 @@ class StockReductionsTest {
                         new OrderStockReduced(
                                 order.orderId(), paid.version(), order.customerId(), 6));
         assertThat(decision.saga()).isEqualTo(paid);
+    }
+
+    @Test
+    void a_coupon_that_the_rest_of_the_order_is_too_small_for_is_returned() {
+        var withCoupon = SagaFixtures.anOrderWithCoupon();
+        var placed = decider.start(withCoupon, NOON).saga();
+        var held =
+                reply(placed, reserved(withCoupon, NOON.plus(TIMES.holdFor(PAYMENT_WINDOW))))
+                        .saga();
+        var redeemed =
+                new CouponRedeemed(
+                        command(withCoupon, "apply-coupon", "forward"),
+                        order.orderId(),
+                        1_000,
+                        50_000L);
+        var completed = reply(held, redeemed);
+        assertThat(completed.messages())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        OrderCompleted.class,
+                        it -> assertThat(it.couponMinimum()).isEqualTo(50_000));
+        var lapsed =
+                new OrderReduced(
+                        order.orderId(),
+                        6,
+                        order.customerId(),
+                        reduced().removed(),
+                        LEFT,
+                        30_000,
+                        NOON,
+                        500L,
+                        true);
+
+        var decision = event(completed.saga(), lapsed);
+
+        var returnId = new CommandId(order.orderId() + "/return-lapsed-coupon");
+        assertThat(decision.messages())
+                .containsExactly(
+                        new ReturnCoupon(returnId, order.orderId(), withCoupon.couponCode()),
+                        new ReduceStock(id, order.orderId(), 6, LEFT));
+        var returned = reply(completed.saga(), new CouponReturned(returnId, order.orderId()));
+        assertThat(returned.saga()).isEqualTo(completed.saga());
+        assertThat(returned.verdict()).isEqualTo(Decision.Verdict.RELAYED);
+        assertThat(event(completed.saga(), reduced()).messages()).hasSize(1);
     }
 
     @Test
@@ -107,7 +155,9 @@ class StockReductionsTest {
                 List.of(new PricedLine(WINE, "Almaviva", 30_000, 1)),
                 LEFT,
                 30_000,
-                NOON);
+                NOON,
+                null,
+                null);
     }
 
     private Decision event(Saga saga, OrderEvent event) {

@@ -30,6 +30,13 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
                         .toList());
     }
 
+    /// Returns whether both names mean the same carrier.
+    boolean areSame(String name, String other) {
+        return name.equalsIgnoreCase(other)
+                || carriers.values().stream()
+                        .anyMatch(it -> it.isCalled(name) && it.isCalled(other));
+    }
+
     List<String> namesIn(String country) {
         return carriers.values().stream()
                 .filter(it -> it.country() == null || it.country().equals(country))

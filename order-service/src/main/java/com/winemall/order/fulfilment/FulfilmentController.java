@@ -2,20 +2,21 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.core.FulfilmentRules;
+import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
-import com.winemall.order.orders.core.FulfilmentSettings;
+import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.Store;
 import com.winemall.order.orders.core.StoreId;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
-import com.winemall.settings.ConsumerLaw;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
@@ -25,12 +26,14 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,46 +56,55 @@ class FulfilmentController {
     private final SecureRandom random = new SecureRandom();
     private final OrderBatches batches;
     private final FindReadyOrdersHandler finding;
-    private final FulfilmentSettings settings;
+    private final Supplier<OrderSettings> settings;
     private final Carriers carriers;
-    private final ConsumerLaw law;
+    private final OrderList list;
+    private final Clock clock;
 
     FulfilmentController(
             OrderBatches batches,
             FindReadyOrdersHandler finding,
-            FulfilmentSettings settings,
+            Supplier<OrderSettings> settings,
             Carriers carriers,
-            ConsumerLaw law) {
+            OrderList list,
+            Clock clock) {
         this.batches = batches;
         this.finding = finding;
         this.settings = settings;
         this.carriers = carriers;
-        this.law = law;
+        this.list = list;
+        this.clock = clock;
     }
 
     /// Returns an empty list if the shop offers no pick-up.
+    ///
+    /// @param all whether to list all stores instead, also those that take no new orders
     @Operation(summary = "List the stores in which orders can be collected")
     @GetMapping("/api/stores")
-    List<Store> stores() {
-        return settings.pickup() ? settings.stores() : List.of();
+    List<Store> stores(@RequestParam(defaultValue = "false") boolean all) {
+        var fulfilment = settings.get().fulfilment();
+        return fulfilment.stores().stream()
+                .filter(store -> all || (fulfilment.pickup() && !store.closed()))
+                .toList();
     }
 
     @Operation(summary = "Get the ways in which orders reach customers")
     @SecurityRequirements
     @GetMapping("/api/fulfilment")
     Offered offered() {
+        var fulfilment = settings.get().fulfilment();
         return new Offered(
-                settings.pickup(),
-                settings.delivery(),
-                settings.deliveryCost(),
-                settings.deliveryFreeFrom());
+                fulfilment.pickup(),
+                fulfilment.delivery(),
+                fulfilment.deliveryCost(),
+                fulfilment.deliveryFreeFrom());
     }
 
     /// Sets how an order that is not paid yet reaches its customer, and with it the delivery cost.
     @Operation(summary = "Choose pick-up or delivery for an unpaid order")
     @PutMapping("/api/orders/{id}/fulfilment")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
-        var wanted = body.resolve(settings, law.country(), "");
+        var wanted = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
         var outcome =
                 batches.change(
                         new OrderId(id),
@@ -106,13 +118,13 @@ class FulfilmentController {
     @PutMapping("/api/orders/{id}/address")
     OrderView changeAddress(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody AddressChange body) {
-        var wanted = body.address().delivery(body.note(), law.country(), "");
+        var wanted = body.address().delivery(body.note(), settings.get().law().country(), "");
         Predicate<Order> isOwn = order -> order.customerId().equals(caller.id());
         var outcome =
                 batches.change(
                         new OrderId(id),
                         isOwn.or(_ -> caller.has(Role.CELLAR) || caller.has(Role.SUPPORT)),
-                        it -> it.fulfilment().changeAddress(wanted, !isOwn.test(it.order())));
+                        it -> it.box().changeAddress(wanted, !isOwn.test(it.order())));
         var order = done(id, outcome);
         log.atInfo()
                 .addKeyValue("orderId", id)
@@ -122,24 +134,24 @@ class FulfilmentController {
     }
 
     /// The answer has the address for the label. The address cannot change while the order is
-    /// packed.
+    /// packed. This call also confirms changed contents, for any order in the shop.
     @Operation(summary = "Mark an order as packed")
     @PostMapping("/api/orders/{id}/packing")
     OrderView pack(@PathVariable UUID id) {
-        return byStaff(id, FulfilmentRules::pack);
+        return byStaff(id, it -> it.box().pack());
     }
 
     @Operation(summary = "Mark an order as not packed")
     @DeleteMapping("/api/orders/{id}/packing")
     OrderView unpack(@PathVariable UUID id) {
-        return byStaff(id, FulfilmentRules::unpack);
+        return byStaff(id, it -> it.box().unpack());
     }
 
     /// The names of the carriers in the shop's country whose parcels get a link.
     @Operation(summary = "List the carriers whose parcels can be tracked")
     @GetMapping("/api/carriers")
     List<String> carriers() {
-        return carriers.namesIn(law.country());
+        return carriers.namesIn(settings.get().law().country());
     }
 
     /// The orders that wait under the code that a customer shows.
@@ -163,13 +175,22 @@ class FulfilmentController {
         var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
         // Six digits are enough, because Pickup limits the number of wrong guesses.
         var code = "%06d".formatted(random.nextInt(1_000_000));
-        return byStaff(id, it -> it.ready(store, code));
+        return byStaff(id, it -> it.fulfilment().ready(store, code));
+    }
+
+    /// The customer is told that the code is no longer valid.
+    @Operation(summary = "Withdraw the readiness of an order that is not ready")
+    @DeleteMapping("/api/orders/{id}/readiness")
+    OrderView withdrawReadiness(@PathVariable UUID id) {
+        return byStaff(id, it -> it.fulfilment().withdrawReadiness());
     }
 
     @Operation(summary = "Hand an order over in a store")
     @PostMapping("/api/orders/{id}/collection")
     OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
-        return byStaff(id, it -> it.collect(digitsOf(body.code()), caller.id(), caller.name()));
+        return byStaff(
+                id,
+                it -> it.fulfilment().collect(digitsOf(body.code()), caller.id(), caller.name()));
     }
 
     /// Removes spaces and hyphens from a code, because people write it down as `123 456`.
@@ -182,30 +203,58 @@ class FulfilmentController {
     @PostMapping("/api/orders/{id}/shipment")
     OrderView ship(@PathVariable UUID id, @Valid @RequestBody NewShipment body) {
         var shipment = carriers.shipment(body.carrier().strip(), body.numbers());
-        return byStaff(id, it -> it.ship(shipment));
+        return byStaff(
+                id,
+                it -> {
+                    if (Boolean.TRUE.equals(body.refuseUsedNumbers())) {
+                        requireUnused(it.order(), shipment.trackingNumbers());
+                    }
+                    return it.box().ship(shipment);
+                });
+    }
+
+    private void requireUnused(Order order, List<String> numbers) {
+        var other =
+                new UsedNumbers(list, numbers, clock.instant())
+                        .otherThan(order, numbers)
+                        .orElse(null);
+        if (other != null) {
+            throw new ProblemException(
+                    OrderProblem.TRACKING_NUMBER_IN_USE,
+                    "Order "
+                            + other.id().number()
+                            + " was sent under this number. Compare it with the label",
+                    Map.of("orderId", other.id()));
+        }
     }
 
     @Operation(summary = "Withdraw a shipment that did not leave")
     @DeleteMapping("/api/orders/{id}/shipment")
     OrderView withdraw(@PathVariable UUID id) {
-        return byStaff(id, FulfilmentRules::withdrawShipment);
+        return byStaff(id, it -> it.box().withdrawShipment());
     }
 
     @Operation(summary = "Record that an order has arrived")
     @PostMapping("/api/orders/{id}/delivery")
     OrderView deliver(@PathVariable UUID id) {
-        return byStaff(id, FulfilmentRules::deliver);
+        return byStaff(id, it -> it.box().deliver());
     }
 
-    private OrderView byStaff(UUID id, Function<FulfilmentRules, Outcome> rule) {
-        var outcome = batches.change(new OrderId(id), it -> rule.apply(it.fulfilment()));
+    @Operation(summary = "Withdraw the delivery of an order that has not arrived")
+    @DeleteMapping("/api/orders/{id}/delivery")
+    OrderView withdrawDelivery(@PathVariable UUID id) {
+        return byStaff(id, it -> it.box().withdrawDelivery());
+    }
+
+    private OrderView byStaff(UUID id, Function<LockedOrder, Outcome> rule) {
+        var outcome = batches.change(new OrderId(id), rule);
         if (outcome.orElse(null) instanceof Outcome.WrongCode) {
             log.atWarn().addKeyValue("orderId", id).log("wrong pick-up code");
         }
         return OrderView.forStaff(done(id, outcome));
     }
 
-    private static Order done(UUID id, Optional<Outcome> outcome) {
+    static Order done(UUID id, Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Done(var order) -> order;
             case Outcome.WrongStatus(var order) -> throw OrderProblem.wrongStatus(order);
@@ -219,12 +268,14 @@ class FulfilmentController {
                                 case CHARGEBACK -> "The bank has taken the money back. Cancel it";
                                 case REVIEW ->
                                         "It resembles another order of its release. Clear or cancel it first";
+                                case IN_DOUBT ->
+                                        "The audit has found a fault in its records. An administrator has to repair or acknowledge the finding first";
                             },
                             Map.of("hold", hold));
             case Outcome.TooCheap _ ->
                     throw new ProblemException(
                             OrderProblem.FULFILMENT_NOT_POSSIBLE,
-                            "Without delivery, too little is left to pay. Cancel the order, and place it again");
+                            "Without the delivery cost, the amount is too small to charge. Cancel the order, and place it again");
             case Outcome.NotForPickup(var order) ->
                     throw new ProblemException(
                             OrderProblem.FULFILMENT_NOT_POSSIBLE,
@@ -245,6 +296,27 @@ class FulfilmentController {
                     throw new ProblemException(
                             OrderProblem.ADDRESS_CHANGED,
                             "Compare the label with the address, and mark the order as packed first");
+            case Outcome.BoxClosed _ ->
+                    throw new ProblemException(
+                            OrderProblem.BOX_CLOSED,
+                            "Choose a paid order for delivery that is not packed, not on hold, and not itself added to another");
+            case Outcome.BoxNotPacked _ ->
+                    throw new ProblemException(
+                            OrderProblem.BOX_NOT_PACKED,
+                            "Several orders share this box. Compare the box with all of them, and mark it as packed first");
+            case Outcome.CountryNotServed _ -> throw NewFulfilment.countryNotServed();
+            case Outcome.CountryIsFixed _ ->
+                    throw new ProblemException(
+                            OrderProblem.COUNTRY_FIXED,
+                            "The order is paid. Ask the shop to send it to another country");
+            case Outcome.ContentsNotChecked _ ->
+                    throw new ProblemException(
+                            OrderProblem.CONTENTS_CHANGED,
+                            "Compare the box with the order, and mark the order as packed first");
+            case Outcome.ReplacementNotPaidFor _ ->
+                    throw new ProblemException(
+                            OrderProblem.REPLACEMENT_NOT_PAID_FOR,
+                            "The bottles that it replaces were refunded, or their payment is disputed. Cancel it");
             case Outcome.Packed _ ->
                     throw new ProblemException(
                             OrderProblem.ORDER_PACKED,
@@ -252,7 +324,7 @@ class FulfilmentController {
             case Outcome.Refunded _ ->
                     throw new ProblemException(
                             OrderProblem.FULFILMENT_NOT_POSSIBLE,
-                            "The order was refunded: its shipment does not change any more");
+                            "The order was refunded, so its shipment can no longer be changed");
             case Outcome.UnknownStore _ -> throw NewFulfilment.unknownStore("storeId");
             case Outcome.WrongCode _ ->
                     throw new ProblemException(
@@ -268,11 +340,12 @@ class FulfilmentController {
     record Offered(
             boolean pickup, boolean delivery, long deliveryCost, @Nullable Long deliveryFreeFrom) {}
 
-    record Place(@Nullable UUID storeId) {}
+    record Place(@Nullable UUID storeId) implements StrictBody {}
 
     record HandOver(
             @NotBlank @Size(max = 20) String code,
-            @AssertTrue(message = HandOver.CHECK_FIRST) boolean identityChecked) {
+            @AssertTrue(message = HandOver.CHECK_FIRST) boolean identityChecked)
+            implements StrictBody {
 
         static final String CHECK_FIRST =
                 "must be true: compare the customer with an identity document first";
@@ -284,21 +357,25 @@ class FulfilmentController {
             @Nullable @Size(max = NewFulfilment.NOTE_MAX) String note) {}
 
     /// @param moreTrackingNumbers of the parcels after the first
+    /// @param refuseUsedNumbers true to refuse a number under which an order for another customer
+    ///   or address was sent
     record NewShipment(
             @NotBlank @Size(max = NewShipment.TEXT_MAX) String carrier,
             @NotBlank @Size(max = NewShipment.TEXT_MAX) String trackingNumber,
             @Nullable @Size(max = NewShipment.PARCELS_MAX - 1)
-                    List<@NotBlank @Size(max = NewShipment.TEXT_MAX) String> moreTrackingNumbers) {
+                    List<@NotBlank @Size(max = NewShipment.TEXT_MAX) String> moreTrackingNumbers,
+            @Nullable Boolean refuseUsedNumbers)
+            implements StrictBody {
 
         static final int TEXT_MAX = 100;
         static final int PARCELS_MAX = 50;
 
-        /// A label that was scanned twice counts once.
+        /// A field may have several numbers. A label that was scanned twice counts once.
         List<String> numbers() {
             return Stream.concat(
                             Stream.of(trackingNumber),
                             Stream.ofNullable(moreTrackingNumbers).flatMap(List::stream))
-                    .map(String::strip)
+                    .flatMap(it -> TrackingNumbers.split(it).stream())
                     .distinct()
                     .toList();
         }

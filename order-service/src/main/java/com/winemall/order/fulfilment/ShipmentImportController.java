@@ -7,17 +7,23 @@ import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.FilePreview;
+import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.constraints.Size;
+import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +42,28 @@ class ShipmentImportController {
     private final OrderList list;
     private final OrderBatches batches;
     private final Carriers carriers;
+    private final ColumnChoices choices;
+    private final Clock clock;
 
-    ShipmentImportController(OrderList list, OrderBatches batches, Carriers carriers) {
+    ShipmentImportController(
+            OrderList list,
+            OrderBatches batches,
+            Carriers carriers,
+            ColumnChoices choices,
+            Clock clock) {
         this.list = list;
         this.batches = batches;
         this.carriers = carriers;
+        this.choices = choices;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Show the columns of a carrier's file")
+    @PostMapping(
+            path = "/api/shipments/imports/columns",
+            consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
+        return choices.preview(TrackingFile.LAYOUT, Sheets.read(file), choice);
     }
 
     /// Importing the same file again changes nothing.
@@ -54,8 +77,11 @@ class ShipmentImportController {
             Caller caller,
             @RequestParam(required = false) @Nullable @Size(max = NewShipment.TEXT_MAX)
                     String carrier,
+            ColumnChoice choice,
             @RequestBody byte[] file) {
-        var rows = TrackingFile.read(file, carrier == null ? "" : carrier.strip());
+        var mapped = choices.read(TrackingFile.LAYOUT, Sheets.read(file), choice);
+        var rows = TrackingFile.parcels(mapped, carrier == null ? "" : carrier.strip());
+        choices.remember(mapped);
         var known =
                 list.named(
                         rows.stream().map(TrackingFile.Row::orderKey).collect(Collectors.toSet()));
@@ -76,10 +102,7 @@ class ShipmentImportController {
         }
         batches.changeAll(
                 wanted.keySet().stream().map(Consignment::orderId).collect(Collectors.toSet()),
-                batch ->
-                        wanted.forEach((it, parcels) ->
-                                results.addAll(
-                                        ship(batch.get(it.orderId()), it.carrier(), parcels))));
+                batch -> results.addAll(ship(batch, wanted)));
         results.sort(Comparator.comparingInt(ImportedParcel::row));
         long shipped =
                 results.stream()
@@ -92,7 +115,7 @@ class ShipmentImportController {
                 .addKeyValue("rows", rows.size())
                 .addKeyValue("shipped", shipped)
                 .log("tracking numbers imported");
-        return new ImportedShipments(shipped, results);
+        return new ImportedShipments(shipped, results, mapped.columnsLeftOut());
     }
 
     private static @Nullable Result faultOf(TrackingFile.Row row, List<OrderId> matching) {
@@ -107,41 +130,77 @@ class ShipmentImportController {
                 : null;
     }
 
+    /// If the file gives one number to orders for different places, none of them is shipped.
     private List<ImportedParcel> ship(
-            LockedOrder locked, String carrier, List<TrackingFile.Row> rows) {
-        var numbers = rows.stream().map(TrackingFile.Row::trackingNumber).distinct().toList();
-        var order = locked.order();
-        var result =
-                numbers.size() > NewShipment.PARCELS_MAX
-                        ? Result.TOO_MANY_PARCELS
-                        : ship(locked, carriers.shipment(carrier, numbers));
-        return rows.stream()
-                .map(row -> ImportedParcel.of(row, result, order.id(), order.status()))
-                .toList();
+            OrderBatch batch, Map<Consignment, List<TrackingFile.Row>> wanted) {
+        var used =
+                new UsedNumbers(
+                        list,
+                        numbersIn(wanted.values().stream().flatMap(List::stream).toList()),
+                        clock.instant());
+        wanted.forEach((it, rows) -> used.add(batch.get(it.orderId()).order(), numbersIn(rows)));
+        List<ImportedParcel> results = new ArrayList<>();
+        wanted.forEach((it, rows) -> {
+            var locked = batch.get(it.orderId());
+            var result = ship(locked, it.carrier(), numbersIn(rows), used);
+            rows.forEach(row ->
+                    results.add(
+                            ImportedParcel.of(row, result, it.orderId(), locked.order().status())));
+        });
+        return results;
     }
 
-    /// A file can add parcels, but it never replaces a parcel or restores a withdrawn shipment,
-    /// because the file may be an old one.
-    private static Result ship(LockedOrder locked, Order.Shipment shipment) {
-        var before = locked.order().shipment();
-        if (before != null && before.trackingNumbers().containsAll(shipment.trackingNumbers())) {
+    private static List<String> numbersIn(List<TrackingFile.Row> rows) {
+        return rows.stream().map(TrackingFile.Row::trackingNumber).distinct().toList();
+    }
+
+    /// A file adds parcels to those that an order has. It never replaces a parcel or restores a
+    /// number that staff have withdrawn, because the file may be an old one.
+    private Result ship(
+            LockedOrder locked, String carrier, List<String> numbers, UsedNumbers used) {
+        var order = locked.order();
+        var before = order.shipment();
+        var known = before == null ? List.<String>of() : before.trackingNumbers();
+        var added = numbers.stream().filter(it -> !isAmong(known, it)).toList();
+        if (added.isEmpty()) {
             return Result.UNCHANGED;
         }
-        if (before != null && !shipment.includes(before)) {
+        if (before != null && !carriers.areSame(before.carrier(), carrier)) {
             return Result.SHIPPED_OTHERWISE;
         }
-        if (before == null
-                && !Collections.disjoint(
-                        locked.order().withdrawnNumbers(), shipment.trackingNumbers())) {
+        if (added.stream().anyMatch(it -> isAmong(order.withdrawnNumbers(), it))) {
             return Result.WITHDRAWN;
         }
-        return switch (locked.fulfilment().ship(shipment)) {
+        if (known.size() + added.size() > NewShipment.PARCELS_MAX) {
+            return Result.TOO_MANY_PARCELS;
+        }
+        if (used.otherThan(order, added).isPresent()) {
+            return Result.NUMBER_IN_USE;
+        }
+        var all = Stream.concat(known.stream(), added.stream()).toList();
+        return resultOf(
+                locked, carriers.shipment(before == null ? carrier : before.carrier(), all));
+    }
+
+    private static boolean isAmong(List<String> numbers, String number) {
+        return numbers.stream()
+                .map(TrackingNumbers::plain)
+                .anyMatch(TrackingNumbers.plain(number)::equals);
+    }
+
+    private static Result resultOf(LockedOrder locked, Order.Shipment shipment) {
+        return switch (locked.box().ship(shipment)) {
             case Outcome.Done _ -> Result.SHIPPED;
             case Outcome.WrongStatus _, Outcome.Refunded _ -> Result.WRONG_STATUS;
-            case Outcome.OnHold _ -> Result.ON_HOLD;
+            case Outcome.OnHold _, Outcome.ReplacementNotPaidFor _ -> Result.ON_HOLD;
             case Outcome.NotForDelivery _ -> Result.PICKUP;
             case Outcome.AddressNotChecked _ -> Result.ADDRESS_CHANGED;
+            case Outcome.BoxNotPacked _ -> Result.BOX_NOT_PACKED;
+            case Outcome.ContentsNotChecked _ -> Result.CONTENTS_CHANGED;
             case Outcome.TooCheap _,
+                    Outcome.BoxClosed _,
+                    Outcome.CountryIsFixed _,
+                    Outcome.CountryNotServed _,
                     Outcome.NotForPickup _,
                     Outcome.NoAddress _,
                     Outcome.Packed _,
@@ -156,7 +215,9 @@ class ShipmentImportController {
     private record Consignment(OrderId orderId, String carrier) {}
 
     /// @param shipped the number of orders that were shipped; the customer of each gets a mail
-    record ImportedShipments(long shipped, List<ImportedParcel> rows) {}
+    /// @param columnsLeftOut the titles of the columns that were not read
+    record ImportedShipments(
+            long shipped, List<ImportedParcel> rows, List<String> columnsLeftOut) {}
 
     /// @param order as the file has it
     record ImportedParcel(
@@ -187,12 +248,17 @@ class ShipmentImportController {
         DAMAGED_NUMBER,
         NO_CARRIER,
         TOO_MANY_PARCELS,
+        /// The order was shipped with another carrier.
         SHIPPED_OTHERWISE,
-        /// Staff have withdrawn a shipment with this number.
+        /// Staff have withdrawn or corrected a shipment with this number.
         WITHDRAWN,
+        /// An order for another customer or address has this number.
+        NUMBER_IN_USE,
+        BOX_NOT_PACKED,
         WRONG_STATUS,
         ON_HOLD,
         PICKUP,
-        ADDRESS_CHANGED
+        ADDRESS_CHANGED,
+        CONTENTS_CHANGED
     }
 }

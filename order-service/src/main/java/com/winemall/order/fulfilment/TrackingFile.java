@@ -1,35 +1,51 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.ImportField;
+import com.winemall.spreadsheets.ImportLayout;
+import com.winemall.spreadsheets.MappedFile;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Finds order, tracking number and carrier in a carrier's file or in our packing list, by the
-/// names of their columns. Each row is a parcel.
+/// Reads order, tracking number and carrier from a carrier's file or from our packing list. Each
+/// tracking number is a parcel, and a cell may have several.
 final class TrackingFile {
 
     static final int ROWS_MAX = 2_000;
 
-    /// The titles of the order column, in order of preference. Carriers have order numbers of their
-    /// own, so the titles for the shop's number come first.
-    private static final List<String> ORDER =
-            List.of(
-                    "고객주문번호",
-                    "쇼핑몰주문번호",
-                    "주문번호",
-                    "ordernumber",
-                    "orderno",
-                    "orderid",
-                    "order",
-                    "reference",
-                    "id");
+    private static final String ORDER = "order";
+    private static final String TRACKING_NUMBER = "trackingNumber";
+    private static final String CARRIER = "carrier";
 
-    private static final List<String> TRACKING =
-            List.of("운송장번호", "송장번호", "등기번호", "운송장", "trackingnumber", "trackingno", "tracking");
-
-    private static final List<String> CARRIER = List.of("택배사", "택배사명", "carrier");
+    /// Carriers have order numbers of their own, so the titles for the shop's number come first.
+    /// The German titles are those of DHL's business portal, and the French ones those of
+    /// Colissimo's ColiShip. `상품주문번호` is the title in Naver's Smart Store and in the templates made
+    /// from it.
+    static final ImportLayout LAYOUT =
+            ImportLayout.of(
+                    "shipments",
+                    ImportField.required(
+                            ORDER,
+                            titles(
+                                    """
+                                    Full order ID, 전체 주문 ID, 고객주문번호, 쇼핑몰주문번호, 주문번호, 상품주문번호,
+                                    Order number, Order no, Order ID,
+                                    Sendungsreferenz, Kundenreferenz, Referenznummer, Bestellnummer, Referenz,
+                                    Shipment reference, Shipper reference, Shipper's reference, Customer reference,
+                                    ReferenceExpedition, Référence de l'expédition, Référence expéditeur, Référence commande,
+                                    Référence de commande, Numéro de commande, N° de commande, Reference, id\
+                                    """)),
+                    ImportField.required(
+                            TRACKING_NUMBER,
+                            titles(
+                                    """
+                                    운송장번호, 송장번호, 등기번호, 운송장, Tracking no, Tracking,
+                                    Sendungsnummer, Paketnummer, Waybill number, Waybill, Air waybill, AWB, Shipment number,
+                                    NumeroColis, Numéro de colis, Numéro du colis, N° de colis, N° colis, Numéro de suivi\
+                                    """)),
+                    ImportField.optional(
+                            CARRIER, "택배사", "택배사명", "Transporteur", "Versanddienstleister"));
 
     /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
     /// number into.
@@ -37,33 +53,25 @@ final class TrackingFile {
 
     private TrackingFile() {}
 
+    private static String[] titles(String list) {
+        return list.split(",", -1);
+    }
+
     /// @param carrier used for rows that name no carrier; may be empty
-    /// @throws ProblemException `INVALID_REQUEST` if the columns are missing, or there are too many
-    ///   rows
-    static List<Row> read(byte[] file, String carrier) {
-        var rows = Sheets.read(file);
-        // The header is not always the first row, because a title may stand above it.
-        var header =
-                rows.stream()
-                        .filter(row ->
-                                !columns(row, ORDER).isEmpty() && !columns(row, TRACKING).isEmpty())
-                        .findFirst()
-                        .orElseThrow(() ->
-                                ProblemException.invalid(
-                                        "body",
-                                        "must have the columns order (주문번호) and tracking number (운송장번호)"));
-        var orders = columns(header, ORDER);
-        var numbers = columns(header, TRACKING);
-        var carriers = columns(header, CARRIER);
+    /// @throws ProblemException `INVALID_REQUEST` if there are too many rows
+    static List<Row> parcels(MappedFile file, String carrier) {
         var parcels =
-                rows.stream()
-                        .filter(row -> row.number() > header.number())
-                        .map(row ->
-                                new Row(
-                                        row.number(),
-                                        first(row, orders, ""),
-                                        joined(first(row, numbers, "")),
-                                        first(row, carriers, carrier)))
+                file.rows().stream()
+                        .flatMap(row ->
+                                TrackingNumbers.split(row.get(TRACKING_NUMBER)).stream()
+                                        .map(number ->
+                                                new Row(
+                                                        row.number(),
+                                                        row.get(ORDER),
+                                                        joined(number),
+                                                        row.get(CARRIER).isEmpty()
+                                                                ? carrier
+                                                                : row.get(CARRIER))))
                         // Rows with neither an order nor a number, such as a row of totals, are
                         // skipped.
                         .filter(row -> !row.order().isEmpty() || !row.trackingNumber().isEmpty())
@@ -72,22 +80,6 @@ final class TrackingFile {
             throw ProblemException.invalid("body", "must have at most " + ROWS_MAX + " rows");
         }
         return parcels;
-    }
-
-    private static List<Integer> columns(Sheets.Row header, List<String> names) {
-        var titles =
-                header.cells().stream()
-                        .map(it -> it.replaceAll("[^\\p{L}]", "").toLowerCase(Locale.ROOT))
-                        .toList();
-        return names.stream().map(titles::indexOf).filter(column -> column >= 0).toList();
-    }
-
-    private static String first(Sheets.Row row, List<Integer> columns, String otherwise) {
-        return columns.stream()
-                .map(row::cell)
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .orElse(otherwise);
     }
 
     /// Removes the separators from a number. Files print `6812-3456-7890`, while a scanner reads

@@ -10,16 +10,23 @@ import java.util.Set;
 public interface Buyers {
 
     /// Returns those of the customers who have an order from before this time that is paid, and
-    /// neither refunded nor on hold.
+    /// neither refunded nor on hold. A chargeback is such a hold.
     Set<CustomerId> whoBoughtBefore(Instant time, Collection<CustomerId> among);
 
     /// Returns those of the customers who have deleted their accounts.
     Set<CustomerId> whoLeft(Collection<CustomerId> among);
 
-    /// Returns what customers have paid for orders since a time, less refunds, with the highest
-    /// amount first. Former customers are left out.
+    /// Returns what customers have paid for orders since a time, less refunds and chargebacks, with
+    /// the highest amount first. Former customers are left out, and so are test payments once the
+    /// shop is live.
     List<Buyer> bySpending(Instant since, int max);
 
+    /// Returns what those of the customers who have bought anything have paid in all, counted as in
+    /// [#bySpending].
+    List<Buyer> among(Collection<CustomerId> customers);
+
     /// @param spent in minor units
-    record Buyer(CustomerId customerId, long spent) {}
+    /// @param orders the paid orders whose money has not all gone back
+    /// @param lastOrderAt when the last of them was placed
+    record Buyer(CustomerId customerId, long spent, int orders, Instant lastOrderAt) {}
 }

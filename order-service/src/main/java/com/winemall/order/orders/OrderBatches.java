@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Refund;
+import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
@@ -44,10 +45,12 @@ public class OrderBatches {
     private final OrderTable<Reduction> reductions;
     private final OrderTable<Refund> refunds;
     private final OrderTable<OrderDispute> disputes;
+    private final OrderTable<Withdrawal> withdrawals;
     private final Outbox outbox;
     private final OrderChanges changes;
     private final Supplier<List<OrderBatchListener>> listeners;
-    private final OrderSettings settings;
+    private final Supplier<OrderSettings> settings;
+    private final ShopCalendar calendar;
     private final FreshIds ids;
     private final Clock clock;
 
@@ -57,10 +60,12 @@ public class OrderBatches {
             OrderTable<Reduction> reductions,
             OrderTable<Refund> refunds,
             OrderTable<OrderDispute> disputes,
+            OrderTable<Withdrawal> withdrawals,
             Outbox outbox,
             OrderChanges changes,
             ObjectProvider<OrderBatchListener> listeners,
-            OrderSettings settings,
+            Supplier<OrderSettings> settings,
+            ShopCalendar calendar,
             FreshIds ids,
             Clock clock) {
         this.orders = orders;
@@ -68,12 +73,14 @@ public class OrderBatches {
         this.reductions = reductions;
         this.refunds = refunds;
         this.disputes = disputes;
+        this.withdrawals = withdrawals;
         this.outbox = outbox;
         this.changes = changes;
         // The listeners are looked up lazily, because some of them depend on this class to change
         // orders.
         this.listeners = SingletonSupplier.of(() -> listeners.stream().toList());
         this.settings = settings;
+        this.calendar = calendar;
         this.ids = ids;
         this.clock = clock;
     }
@@ -133,8 +140,17 @@ public class OrderBatches {
     private OrderBatch batchOf(List<Order> locked) {
         var sources =
                 new OrderBatch.Sources(
-                        orders::lockPayments, extensions, reductions, refunds, disputes);
-        return new OrderBatch(clock.instant(), settings, ids::next, locked, sources);
+                        orders::lockPayments,
+                        extensions,
+                        reductions,
+                        refunds,
+                        disputes,
+                        withdrawals,
+                        orders::lockBoxes,
+                        orders::replacementsOf,
+                        orders::findAll,
+                        calendar::closedDays);
+        return new OrderBatch(clock.instant(), settings.get(), ids::next, locked, sources);
     }
 
     private void store(OrderBatch batch) {
@@ -144,6 +160,7 @@ public class OrderBatches {
         reductions.store(batch.changedReductions());
         refunds.store(batch.changedRefunds());
         disputes.store(batch.changedDisputes());
+        withdrawals.store(batch.changedWithdrawals());
         outbox.add(messages(batch));
         // This comes before the listeners' slower work, because requests on this instance are
         // waiting for the announcement.
@@ -200,6 +217,13 @@ public class OrderBatches {
                     .addKeyValue("amount", reduction.amount())
                     .addKeyValue("stockSettled", reduction.isStockSettled())
                     .log("order reduced");
+        }
+        for (var withdrawal : batch.changedWithdrawals()) {
+            log.atInfo()
+                    .addKeyValue("orderId", withdrawal.orderId())
+                    .addKeyValue("withdrawalId", withdrawal.id())
+                    .addKeyValue("status", withdrawal.status())
+                    .log("withdrawal changed");
         }
         for (var dispute : batch.changedDisputes()) {
             log.atWarn()

@@ -1,55 +1,70 @@
 package com.winemall.order.orders;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Units;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.UnpaidOrders.Reserver;
 import com.winemall.order.orders.UnpaidOrders.Unpaid;
+import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
-import jakarta.validation.constraints.Min;
+import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
-import org.springframework.validation.annotation.Validated;
 
 /// Refuses an order if its customer holds too much stock without paying, or has let too many orders
 /// end unpaid. It also refuses a reservation if the customer would be queued for too many units of
 /// one product.
+///
+/// The limit of unpaid bottles protects the stock from strangers, so it does not apply to what
+/// staff order or grant, and the merchant can raise it for a customer.
 @Component
-class OrderLimits {
+public class OrderLimits {
 
     private final UnpaidOrders unpaidOrders;
-    private final ReservationSettings reservations;
-    private final UnpaidLimits limits;
+    private final RaisedLimits raised;
+    private final PackSizes packSizes;
+    private final CurrentSettings settings;
     private final Clock clock;
 
     OrderLimits(
             UnpaidOrders unpaidOrders,
-            ReservationSettings reservations,
-            UnpaidLimits limits,
+            RaisedLimits raised,
+            PackSizes packSizes,
+            CurrentSettings settings,
             Clock clock) {
         this.unpaidOrders = unpaidOrders;
-        this.reservations = reservations;
-        this.limits = limits;
+        this.raised = raised;
+        this.packSizes = packSizes;
+        this.settings = settings;
         this.clock = clock;
+    }
+
+    /// Returns how many bottles a customer's unpaid orders may have, unless the merchant has raised
+    /// that limit. It is 0 if the shop has no limit.
+    public int unpaidBottlesMax() {
+        return settings.get().limits().bottlesMax();
     }
 
     /// Checks new orders against the limits. Call it in the transaction that places them; other
     /// orders of these customers wait until that transaction ends.
     ///
+    /// @param isByStaff whether staff have decided about an order
     /// @return the refused orders
-    Map<OrderId, Outcome> refuse(Collection<Order> placed) {
+    Map<OrderId, Outcome> refuse(Collection<Order> placed, Predicate<Order> isByStaff) {
+        var limits = settings.get().limits();
         var reserving = customersOf(placed.stream().filter(OrderLimits::isReservation));
-        var limited = limits.areSet() ? customersOf(placed.stream()) : reserving;
+        var limited = limits.limitUnpaidOrders() ? customersOf(placed.stream()) : reserving;
         if (limited.isEmpty()) {
             return Map.of();
         }
@@ -58,7 +73,7 @@ class OrderLimits {
         unpaidOrders.lock(limited);
         var reserved = new HashMap<>(unpaidOrders.reservedBy(reserving));
         Map<CustomerId, Unpaid> unpaid = new HashMap<>();
-        if (limits.areSet()) {
+        if (limits.limitUnpaidOrders()) {
             var since = clock.instant().minus(limits.pause());
             unpaid.putAll(unpaidOrders.of(limited, limits.lapsedOrdersMax(), since));
         }
@@ -68,17 +83,20 @@ class OrderLimits {
             var reserver = new Reserver(order.customerId(), line.productId());
             int units = reserved.getOrDefault(reserver, 0);
             var before = unpaid.getOrDefault(order.customerId(), Unpaid.NOTHING);
-            int bottles = before.bottles() + order.units();
+            var bottles = before.bottles().plus(Bottles.sum(order.lines(), this::bottlesOf));
             var lapsedAt = before.lapsedAt();
-            if (isReservation(order) && units + line.quantity() > reservations.unitsMax()) {
+            var exceeded =
+                    isByStaff.test(order)
+                            ? Optional.<Bottles>empty()
+                            : limitExceededBy(bottles, order.customerId());
+            if (isReservation(order) && units + line.quantity() > limits.reservedUnitsMax()) {
                 refused.put(
-                        order.id(), new Outcome.TooManyReserved(units, reservations.unitsMax()));
+                        order.id(), new Outcome.TooManyReserved(units, limits.reservedUnitsMax()));
             } else if (lapsedAt != null) {
                 refused.put(order.id(), new Outcome.Paused(lapsedAt.plus(limits.pause())));
-            } else if (limits.bottlesMax() > 0 && bottles > limits.bottlesMax()) {
+            } else if (exceeded.isPresent()) {
                 refused.put(
-                        order.id(),
-                        new Outcome.TooManyUnpaid(before.bottles(), limits.bottlesMax()));
+                        order.id(), new Outcome.TooManyUnpaid(before.bottles(), exceeded.get()));
             } else {
                 unpaid.put(order.customerId(), new Unpaid(bottles, null));
                 if (isReservation(order)) {
@@ -89,36 +107,36 @@ class OrderLimits {
         return refused;
     }
 
+    /// Returns the customer's limit if these bottles exceed it. A raised limit is looked up only
+    /// above the shop's limit, so an ordinary order needs no query for it.
+    private Optional<Bottles> limitExceededBy(Bottles bottles, CustomerId customer) {
+        int ofShop = unpaidBottlesMax();
+        if (ofShop == 0 || !bottles.exceeds(new Bottles(ofShop))) {
+            return Optional.empty();
+        }
+        var limit =
+                new Bottles(
+                        raised.of(customer)
+                                .map(it -> Math.max(ofShop, it.bottlesMax()))
+                                .orElse(ofShop));
+        return Optional.of(limit).filter(bottles::exceeds);
+    }
+
+    private Bottles bottlesOf(LineItem line) {
+        return line.units().toBottles(packSizes.of(line.productId()));
+    }
+
+    /// Returns the most units that an order of one wine could have without this refusal.
+    Units unitsWithin(Outcome.TooManyUnpaid refusal, Order order) {
+        var left = new Bottles(Math.max(0, refusal.limit().count() - refusal.bottles().count()));
+        return left.toUnits(packSizes.of(order.lines().getFirst().productId()));
+    }
+
     private static Set<CustomerId> customersOf(Stream<Order> orders) {
         return orders.map(Order::customerId).collect(Collectors.toSet());
     }
 
     private static boolean isReservation(Order order) {
         return order.whenOutOfStock() == WhenOutOfStock.RESERVE;
-    }
-
-    /// @param unitsMax the most units of one product that a customer's queued orders can ask for in
-    ///   total
-    @Validated
-    @ConfigurationProperties("winemall.reservations")
-    record ReservationSettings(@DefaultValue("12") @Min(1) int unitsMax) {}
-
-    /// How much stock one customer can hold without paying. Orders of limited sales do not count,
-    /// because sales have limits of their own.
-    ///
-    /// @param bottlesMax bottles in all unpaid orders of a customer; 0 for no limit
-    /// @param lapsedOrdersMax orders that may end unpaid within `pause`; 0 for no limit
-    /// @param pause how long a customer who has reached `lapsedOrdersMax` cannot order, counted
-    ///   from the end of the first of these orders
-    @Validated
-    @ConfigurationProperties("winemall.orders.unpaid")
-    record UnpaidLimits(
-            @DefaultValue("24") @Min(0) int bottlesMax,
-            @DefaultValue("3") @Min(0) int lapsedOrdersMax,
-            @DefaultValue("1h") Duration pause) {
-
-        boolean areSet() {
-            return bottlesMax > 0 || lapsedOrdersMax > 0;
-        }
     }
 }

@@ -5,6 +5,7 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.spreadsheets.Days;
 import java.text.Normalizer;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,11 +19,24 @@ public interface OrderList {
     /// @param after the list starts behind this order; null for its start
     List<Order> page(Search search, @Nullable OrderId after, long offset, int size);
 
+    /// Returns a page of the list in reverse. A client that reads it this way misses the orders
+    /// that are placed while it reads.
+    ///
+    /// @param after the page starts with the order that was stored before this one; null to start
+    ///   with the newest
+    List<Order> newestFirst(Search search, @Nullable OrderId after, long offset, int size);
+
     long count(Search search);
 
     /// Returns the orders that wait in a store under this code. That is usually one order, but
     /// codes are not unique.
     List<Order> readyUnder(String pickupCode);
+
+    /// Returns the orders that were sent under any of these tracking numbers, and have changed
+    /// since a time.
+    ///
+    /// @param numbers in capitals, without spaces and hyphens
+    List<Order> sentUnder(Set<String> numbers, Instant since);
 
     /// Returns the orders that match each name. Names that match no order are left out.
     ///

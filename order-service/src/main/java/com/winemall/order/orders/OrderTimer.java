@@ -1,5 +1,6 @@
 package com.winemall.order.orders;
 
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.starter.timer.DueRows;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,10 @@ class OrderTimer implements DueRows {
     public int handleDue(int max) {
         var due = batches.handleDue(max);
         for (var order : due) {
-            if (order.status() == order.statusBefore()) {
+            // An order that still waits for its customer has got more time.
+            boolean waitsForCustomer =
+                    order.status() == OrderStatus.NOTPAYED || order.status() == OrderStatus.READY;
+            if (order.status() == order.statusBefore() && !waitsForCustomer) {
                 log.atWarn()
                         .addKeyValue("orderId", order.id())
                         .addKeyValue("status", order.status())

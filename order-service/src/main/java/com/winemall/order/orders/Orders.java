@@ -7,6 +7,7 @@ import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Payment;
+import com.winemall.order.orders.core.StoreId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +22,12 @@ public interface Orders {
 
     /// Locks orders, ordered by id. Unknown ids are left out.
     List<Order> lock(Set<OrderId> ids);
+
+    /// Locks the orders in these boxes, ordered by id.
+    List<Order> lockBoxes(Set<OrderId> boxIds);
+
+    /// Returns the orders in a box, the oldest first.
+    List<Order> inBox(OrderId boxId);
 
     /// Locks orders that are due, skipping those that another transaction has locked.
     List<Order> lockDue(Instant now, int max);
@@ -37,6 +44,13 @@ public interface Orders {
 
     Optional<Order> find(OrderId id);
 
+    /// Returns the orders that replace bottles of these, the oldest first.
+    List<Order> replacementsOf(Set<OrderId> ids);
+
+    /// Returns orders whose deadline to pay or to collect was not moved for all closed days up to
+    /// this time.
+    Set<OrderId> withDeadlineCountingBefore(Instant time, int max);
+
     /// A customer's orders, newest first.
     ///
     /// @param status null for all
@@ -49,6 +63,16 @@ public interface Orders {
             int size);
 
     long count(CustomerId customer, @Nullable OrderStatus status);
+
+    Set<OrderId> inDoubt();
+
+    boolean anyExists();
+
+    /// Returns the order that was placed last, of any customer.
+    Optional<Order> newest();
+
+    /// Returns the stores in which unfinished orders are to be collected.
+    Set<StoreId> storesInUse();
 
     /// Returns the addresses of a customer's orders, the newest order first.
     List<Delivery> deliveriesOf(CustomerId customer);

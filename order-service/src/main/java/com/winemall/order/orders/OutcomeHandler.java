@@ -3,16 +3,21 @@ package com.winemall.order.orders;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.outcome.OrderOutcome;
+import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /// Applies the saga's outcomes to their orders, a whole poll in one transaction.
 @Component
 public class OutcomeHandler implements PollListener<OrderOutcome> {
+
+    private static final Logger log = LoggerFactory.getLogger(OutcomeHandler.class);
 
     private final OrderBatches batches;
 
@@ -38,6 +43,18 @@ public class OutcomeHandler implements PollListener<OrderOutcome> {
 
     public void handle(List<? extends OrderOutcome> outcomes) {
         var ids = outcomes.stream().map(OrderOutcome::orderId).collect(Collectors.toSet());
-        batches.changeAll(ids, batch -> outcomes.forEach(it -> batch.get(it.orderId()).apply(it)));
+        batches.changeAll(ids, batch -> outcomes.forEach(it -> apply(batch, it)));
+    }
+
+    /// An order is unknown only if the database has lost it. A dead letter would not help, and the
+    /// saga would cause another one with each repetition. The audit reports the saga instead.
+    private static void apply(OrderBatch batch, OrderOutcome outcome) {
+        batch.find(outcome.orderId())
+                .ifPresentOrElse(
+                        order -> order.apply(outcome),
+                        () ->
+                                log.atWarn()
+                                        .addKeyValue("orderId", outcome.orderId())
+                                        .log("outcome of an unknown order ignored"));
     }
 }

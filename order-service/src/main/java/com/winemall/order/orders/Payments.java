@@ -28,6 +28,11 @@ public interface Payments extends PaymentSteps.Attempts {
     /// @param until exclusive
     Map<OrderId, Payment> changed(Instant from, Instant until);
 
+    /// Returns whether any money was ever taken, even if it was refunded later.
+    ///
+    /// @param test whether to look for test payments or for real ones
+    boolean anyCaptured(boolean test);
+
     /// Makes a payment due now if it is waiting for a retry after a failed call.
     void askNow(OrderId order, Instant now);
 

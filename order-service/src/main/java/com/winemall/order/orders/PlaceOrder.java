@@ -1,5 +1,6 @@
 package com.winemall.order.orders;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.shop.Holiday;
 import com.winemall.starter.idempotency.StoredAnswer;
@@ -28,7 +29,7 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
         /// The customer has to pay or cancel other orders first.
         ///
         /// @param bottles in unpaid orders
-        record TooManyUnpaid(int bottles, int limit) implements Refusal {}
+        record TooManyUnpaid(Bottles bottles, Bottles limit) implements Refusal {}
 
         /// Too many orders of the customer have ended unpaid.
         record Paused(Instant until) implements Refusal {}

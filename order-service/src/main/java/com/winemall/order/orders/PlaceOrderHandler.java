@@ -3,6 +3,7 @@ package com.winemall.order.orders;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.shop.Holiday;
 import com.winemall.order.shop.Holidays;
 import com.winemall.starter.commit.CommitOwner;
@@ -101,7 +102,8 @@ public class PlaceOrderHandler implements CommitOwner {
                         commands.stream()
                                 .filter(command -> isFresh(command, newKeys))
                                 .map(PlaceOrder::order)
-                                .toList());
+                                .toList(),
+                        order -> order.origin() == OrderOrigin.STAFF);
         List<Outcome> outcomes = new ArrayList<>(commands.size());
         List<Order> placed = new ArrayList<>(commands.size());
         List<IdempotencyKey> unused = new ArrayList<>();
@@ -130,10 +132,10 @@ public class PlaceOrderHandler implements CommitOwner {
         return answer == null || newKeys.contains(answer.key());
     }
 
-    /// Places an order that staff grant, in the transaction under way. The customer's limit of
-    /// unpaid orders applies.
+    /// Places an order that staff grant, in the transaction under way. It may exceed the customer's
+    /// limit of unpaid bottles, but is refused while the customer's orders are paused.
     public Outcome placeGranted(Order order) {
-        var refusal = limits.refuse(List.of(order)).get(order.id());
+        var refusal = limits.refuse(List.of(order), _ -> true).get(order.id());
         if (refusal != null) {
             return refusal;
         }
@@ -144,7 +146,7 @@ public class PlaceOrderHandler implements CommitOwner {
     /// Returns, for each order, the most units that it could have within its customer's limit of
     /// unpaid orders. Other orders of these customers wait until the transaction ends.
     public Map<OrderId, Integer> unitsAllowed(Collection<Order> orders) {
-        var refused = limits.refuse(orders);
+        var refused = limits.refuse(orders, _ -> false);
         return orders.stream()
                 .collect(
                         Collectors.toMap(
@@ -152,8 +154,8 @@ public class PlaceOrderHandler implements CommitOwner {
                                 order ->
                                         switch (refused.get(order.id())) {
                                             case null -> order.units();
-                                            case Outcome.TooManyUnpaid(var unpaid, var max) ->
-                                                    Math.max(0, max - unpaid);
+                                            case Outcome.TooManyUnpaid refusal ->
+                                                    limits.unitsWithin(refusal, order).count();
                                             default -> 0;
                                         }));
     }

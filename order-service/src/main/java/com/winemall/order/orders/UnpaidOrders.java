@@ -1,5 +1,6 @@
 package com.winemall.order.orders;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import java.time.Instant;
@@ -25,9 +26,9 @@ public interface UnpaidOrders {
     /// @param bottles in orders that can still be paid, or that the saga is deciding about
     /// @param lapsedAt when the first of the last `lapsedMax` unpaid orders ended; absent if there
     ///   were fewer
-    record Unpaid(int bottles, @Nullable Instant lapsedAt) {
+    record Unpaid(Bottles bottles, @Nullable Instant lapsedAt) {
 
-        static final Unpaid NOTHING = new Unpaid(0, null);
+        static final Unpaid NOTHING = new Unpaid(Bottles.NONE, null);
     }
 
     record Reserver(CustomerId customerId, ProductId productId) {}

@@ -26,6 +26,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -45,7 +46,7 @@ public class PayOrderHandler implements CommitOwner {
     private final OrderWatchers watchers;
     private final PaymentCalls calls;
     private final PaymentSettlement settlement;
-    private final OrderSettings settings;
+    private final Supplier<OrderSettings> settings;
     private final Clock clock;
     private final Bulkhead turns;
     private final GroupCommit<PayOrder, Optional<Started>> commits;
@@ -56,7 +57,7 @@ public class PayOrderHandler implements CommitOwner {
             OrderWatchers watchers,
             PaymentCalls calls,
             PaymentSettlement settlement,
-            OrderSettings settings,
+            Supplier<OrderSettings> settings,
             TransactionOperations transaction,
             BulkheadRegistry bulkheads,
             Clock clock) {
@@ -108,7 +109,8 @@ public class PayOrderHandler implements CommitOwner {
                                 : new Outcome.WindowClosed(order);
                 case NotDone _ -> new Outcome.Unavailable(order);
                 case Authorized _, Charged _ ->
-                        new Outcome.Taken(watch.await(settings.payments().answerTimeout(), order));
+                        new Outcome.Taken(
+                                watch.await(settings.get().payments().answerTimeout(), order));
                 // PaymentCalls asks the provider again later.
                 case Unknown _ -> new Outcome.Taken(order);
             };
@@ -127,7 +129,7 @@ public class PayOrderHandler implements CommitOwner {
 
     /// Returns why an order cannot be paid now, or empty if it can.
     public Optional<Outcome.Refusal> refusal(Order order) {
-        return PaymentRules.refusal(order, settings.fulfilment(), clock.instant());
+        return PaymentRules.refusal(order, settings.get().fulfilment(), clock.instant());
     }
 
     /// Starts the payments of a batch. If two commands are for the same order, the second finds it

@@ -11,6 +11,7 @@ import com.winemall.starter.timer.LeasedCalls;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /// Takes the next step of each payment: after the commit that made it necessary, and again after a
@@ -21,23 +22,23 @@ class PaymentCalls extends LeasedCalls<Payment> implements OrderBatchListener {
     private static final int CALLS_MAX = 64;
 
     private final Payments payments;
-    private final PaymentSteps steps;
+    private final Supplier<PaymentSteps> steps;
     private final PaymentSettlement settlement;
 
     PaymentCalls(
             Payments payments,
             PaymentProvider provider,
             PaymentSettlement settlement,
-            PaymentMode mode,
+            Supplier<PaymentMode> mode,
             Clock clock) {
         super("payments", CALLS_MAX, Payment.LEASE, clock);
         this.payments = payments;
-        this.steps = new PaymentSteps(provider, payments, mode, clock);
+        this.steps = () -> new PaymentSteps(provider, payments, mode.get(), clock);
         this.settlement = settlement;
     }
 
     PaymentSteps steps() {
-        return steps;
+        return steps.get();
     }
 
     @Override
@@ -54,7 +55,7 @@ class PaymentCalls extends LeasedCalls<Payment> implements OrderBatchListener {
 
     @Override
     protected void call(Payment payment) {
-        settlement.settle(payment, steps.next(payment));
+        settlement.settle(payment, steps().next(payment));
     }
 
     @Override

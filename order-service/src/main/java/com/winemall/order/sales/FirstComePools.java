@@ -52,6 +52,16 @@ class FirstComePools implements ReleasePools {
     }
 
     @Override
+    public boolean shrink(EventId release, int fewerUnits) {
+        return pools.shrink(release.value(), fewerUnits);
+    }
+
+    @Override
+    public int taken(EventId release) {
+        return Math.toIntExact(pools.taken(release.value()));
+    }
+
+    @Override
     public boolean closeAt(EventId release, Instant end) {
         return pools.closeAt(release.value(), end);
     }

@@ -77,7 +77,7 @@ public class GrantWishHandler {
         }
         var order = order(orderId, wish, quantity, release);
         if (!(placing.placeGranted(order) instanceof PlaceOrder.Outcome.Placed)) {
-            return new Outcome.TooManyUnpaid();
+            return new Outcome.Paused();
         }
         var granted = wish.granted(quantity, orderId);
         wishes.storeDecided(List.of(granted));
@@ -117,7 +117,7 @@ public class GrantWishHandler {
 
         record SaleCancelled() implements Outcome {}
 
-        /// The customer has reached the limit of unpaid orders.
-        record TooManyUnpaid() implements Outcome {}
+        /// Too many orders of the customer have just ended unpaid.
+        record Paused() implements Outcome {}
     }
 }

@@ -153,6 +153,11 @@ public class RunSaleHandler {
                 });
     }
 
+    /// Does not wait for product-service, whose stock follows within moments.
+    public Optional<Outcome> writeOff(EventId id, int units, String reason) {
+        return command(id, "units of a sale written off", locked -> locked.writeOff(units, reason));
+    }
+
     public Optional<Outcome> delete(EventId id, String staff) {
         return command(id, "sale deleted", locked -> locked.delete(staff));
     }

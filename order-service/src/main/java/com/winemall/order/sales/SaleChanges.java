@@ -9,7 +9,9 @@ import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.PackSizes;
 import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.order.orders.ShopCalendar;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.sales.core.Leftover;
@@ -52,9 +54,11 @@ public class SaleChanges implements DueRows {
     private final ReleasePools pools;
     private final OrderBatches orders;
     private final PlaceOrderHandler placing;
+    private final PackSizes packSizes;
     private final Outbox outbox;
     private final SaleTimes times;
     private final OrderTimes orderTimes;
+    private final ShopCalendar calendar;
     private final FreshIds ids;
     private final Clock clock;
 
@@ -64,9 +68,11 @@ public class SaleChanges implements DueRows {
             ReleasePools pools,
             OrderBatches orders,
             PlaceOrderHandler placing,
+            PackSizes packSizes,
             Outbox outbox,
             SaleTimes times,
             OrderTimes orderTimes,
+            ShopCalendar calendar,
             FreshIds ids,
             Clock clock) {
         this.sales = sales;
@@ -74,9 +80,11 @@ public class SaleChanges implements DueRows {
         this.pools = pools;
         this.orders = orders;
         this.placing = placing;
+        this.packSizes = packSizes;
         this.outbox = outbox;
         this.times = times;
         this.orderTimes = orderTimes;
+        this.calendar = calendar;
         this.ids = ids;
         this.clock = clock;
     }
@@ -151,7 +159,10 @@ public class SaleChanges implements DueRows {
 
     /// Raises the quantity of a release after product-service has moved the rest of an allocation
     /// to it. If the release cannot grow, the units go back to the stock when it ends.
-    private void takeTransfer(Sale release, int units) {
+    ///
+    /// @param granted all units that the release has ever got
+    private void takeTransfer(Sale release, int granted) {
+        int units = granted - release.shrinkage().units();
         if (release.plan().quantity() < units
                 && decide(release, it -> it.replan(release.plan().withQuantity(units)))
                         .isPresent()) {
@@ -161,6 +172,12 @@ public class SaleChanges implements DueRows {
                     .addKeyValue("units", units)
                     .log("release did not take the rest of an allocation");
         }
+    }
+
+    /// This also works for a sale that was deleted.
+    @Transactional
+    public void repeatRequest(EventId id) {
+        apply(lock(id), LockedSale::repeatRequest);
     }
 
     /// Locks a release before its pool is locked to be settled.
@@ -231,7 +248,14 @@ public class SaleChanges implements DueRows {
 
     private SaleContext context() {
         return new SaleContext(
-                clock.instant(), ids::next, times, orderTimes, pools, placing::unitsAllowed);
+                clock.instant(),
+                ids::next,
+                times,
+                orderTimes,
+                pools,
+                placing::unitsAllowed,
+                packSizes::of,
+                calendar.closedDays());
     }
 
     private void store(Sale sale, SaleEffects effects) {

@@ -38,8 +38,14 @@ public interface Sales {
 
     SaleRecords recordsOf(EventId id);
 
+    /// Returns open allocations whose ends were not moved for all closed days up to this time.
+    List<EventId> withOffersCountingBefore(Instant time, int max);
+
     /// Returns the releases whose admissions are not all stored.
     List<Sale> withOpenPools();
+
+    /// Returns the releases that are planned or open.
+    List<Sale> currentReleases();
 
     /// Lists the sales of one kind that are not deleted, the newest first.
     ///

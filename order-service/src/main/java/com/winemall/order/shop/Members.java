@@ -3,6 +3,7 @@ package com.winemall.order.shop;
 import com.winemall.contracts.CustomerId;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The members of the shop, as staff may see them. Only user-service stores their addresses.
 public interface Members {
@@ -15,6 +16,19 @@ public interface Members {
     /// Former customers are left out.
     List<Member> withIds(Collection<CustomerId> ids, String authorization);
 
+    /// @param unclaimed true for an imported account that its owner has not claimed; else absent
     record Member(
-            CustomerId id, String email, String name, boolean emailConfirmed, boolean adult) {}
+            CustomerId id,
+            String email,
+            String name,
+            boolean emailConfirmed,
+            boolean adult,
+            @Nullable Boolean unclaimed) {
+
+        /// Whether only a person who reads the mailbox can use the account. A stranger may have
+        /// signed up with an address that is not confirmed, but cannot claim an imported account.
+        public boolean belongsToAddress() {
+            return emailConfirmed || Boolean.TRUE.equals(unclaimed);
+        }
+    }
 }

@@ -13,7 +13,11 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -23,11 +27,12 @@ import org.springframework.stereotype.Component;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
+import org.springframework.web.util.UriComponentsBuilder;
 
 /// Looks members up in user-service, with the operator's token. Only requests of staff use it, so
 /// customers' requests and timers do not depend on user-service.
 @Component
-class UserServiceMembers implements Members {
+class UserServiceMembers implements Members, MemberDirectory {
 
     private static final Logger log = LoggerFactory.getLogger(UserServiceMembers.class);
 
@@ -56,13 +61,54 @@ class UserServiceMembers implements Members {
         return ask("ids", ids, authorization);
     }
 
+    @Override
+    public Matches matching(
+            @Nullable UUID group,
+            @Nullable Only only,
+            boolean byName,
+            @Nullable Integer limit,
+            String authorization) {
+        var path =
+                UriComponentsBuilder.fromPath("/api/users/directory/ids")
+                        .queryParamIfPresent("group", Optional.ofNullable(group))
+                        .queryParamIfPresent("only", Optional.ofNullable(only))
+                        .queryParamIfPresent("limit", Optional.ofNullable(limit))
+                        .queryParam("byName", byName)
+                        .toUriString();
+        return call(at ->
+                http.get()
+                        .uri(at + path)
+                        .header(HttpHeaders.AUTHORIZATION, authorization)
+                        .retrieve()
+                        .requiredBody(Matches.class));
+    }
+
+    @Override
+    public List<Account> accounts(List<CustomerId> ids, String authorization) {
+        return List.of(
+                post(
+                        "/api/users/directory/entries",
+                        Map.of("ids", ids),
+                        authorization,
+                        Account[].class));
+    }
+
     private List<Member> ask(String field, Collection<?> values, String authorization) {
+        return values.stream()
+                .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
+                .map(some ->
+                        post(
+                                "/api/users/lookups",
+                                Map.of(field, some),
+                                authorization,
+                                Member[].class))
+                .flatMap(Arrays::stream)
+                .toList();
+    }
+
+    private <T> T call(Function<URI, T> request) {
         try {
-            return values.stream()
-                    .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
-                    .map(some -> users.ask(at -> post(at, Map.of(field, some), authorization)))
-                    .flatMap(Arrays::stream)
-                    .toList();
+            return users.ask(request);
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
@@ -73,14 +119,15 @@ class UserServiceMembers implements Members {
         }
     }
 
-    private Member[] post(URI address, Object body, String authorization) {
-        return http.post()
-                .uri(address + "/api/users/lookups")
-                .header(HttpHeaders.AUTHORIZATION, authorization)
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(body)
-                .retrieve()
-                .requiredBody(Member[].class);
+    private <T> T post(String path, Object body, String authorization, Class<T> answer) {
+        return call(at ->
+                http.post()
+                        .uri(at + path)
+                        .header(HttpHeaders.AUTHORIZATION, authorization)
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .body(body)
+                        .retrieve()
+                        .requiredBody(answer));
     }
 
     /// @param users the addresses of user-service

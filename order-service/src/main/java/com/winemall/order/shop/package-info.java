@@ -1,4 +1,5 @@
-/// What the other modules need to know about the shop itself: its holidays and its members.
+/// What the other modules need to know about the shop itself: whether it has opened, its holidays,
+/// its members, and the merchant's numbers of its wines.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.order.shop;

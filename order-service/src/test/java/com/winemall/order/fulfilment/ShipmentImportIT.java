@@ -69,25 +69,50 @@ class ShipmentImportIT {
     }
 
     @Test
-    void a_file_adds_a_parcel_but_replaces_none() {
+    void a_second_file_adds_its_parcels_and_an_old_file_undoes_no_correction() {
         var order = shop.paid();
 
-        assertThat(resultOf(order, "", "1")).isEqualTo("NO_CARRIER");
-        assertThat(resultOf(order, "CJ", "1")).isEqualTo("SHIPPED");
-        assertThat(resultOf(order, "CJ", "2")).isEqualTo("SHIPPED_OTHERWISE");
-        assertThat(resultOf(order, "CJ", "1", "2")).isEqualTo("SHIPPED");
-        assertThat(numbersOf(order)).containsExactly("1", "2");
+        assertThat(resultOf(order, "", "7001")).isEqualTo("NO_CARRIER");
+        assertThat(resultOf(order, "CJ", "7001")).isEqualTo("SHIPPED");
+        assertThat(resultOf(order, "Hanjin", "7002")).isEqualTo("SHIPPED_OTHERWISE");
+        assertThat(resultOf(order, "대한통운", "7000-0000-0002 7000-0000-0003")).isEqualTo("SHIPPED");
+        assertThat(numbersOf(order)).containsExactly("7001", "700000000002", "700000000003");
+
+        shop.admin
+                .post(order, "shipment", "{\"carrier\":\"CJ\",\"trackingNumber\":\"7004\"}")
+                .expect(200);
+        assertThat(resultOf(order, "CJ", "7001")).isEqualTo("WITHDRAWN");
     }
 
     @Test
     void an_old_file_does_not_undo_the_withdrawal_of_a_shipment() {
         var order = shop.paid();
-        assertThat(resultOf(order, "CJ", "1")).isEqualTo("SHIPPED");
+        assertThat(resultOf(order, "CJ", "7101")).isEqualTo("SHIPPED");
         shop.admin.delete("/api/orders/" + order + "/shipment").expect(200);
 
-        assertThat(resultOf(order, "CJ", "1")).isEqualTo("WITHDRAWN");
+        assertThat(resultOf(order, "CJ", "7101")).isEqualTo("WITHDRAWN");
         assertThat(shop.get(order).text("status")).isEqualTo("PREPARING");
-        assertThat(resultOf(order, "CJ", "2")).isEqualTo("SHIPPED");
+        assertThat(resultOf(order, "CJ", "7102")).isEqualTo("SHIPPED");
+    }
+
+    @Test
+    void the_number_of_another_customers_parcel_is_noticed() {
+        var order = shop.paid();
+        try (var other = new Shop(shop.customer.port())) {
+            var theirs = other.paid();
+            var twice = "Order,Tracking number\n%s,7201\n%s,7201".formatted(order, theirs);
+            assertThat(upload(twice.getBytes(KOREAN), "CJ").values("result"))
+                    .containsExactly("NUMBER_IN_USE", "NUMBER_IN_USE");
+            var label =
+                    "{\"carrier\":\"CJ\",\"trackingNumber\":\"72-02\",\"refuseUsedNumbers\":true}";
+            shop.admin.post(theirs, "shipment", label).expect(200);
+
+            assertThat(resultOf(order, "CJ", "7202")).isEqualTo("NUMBER_IN_USE");
+            var refused = shop.admin.post(order, "shipment", label);
+            refused.assertProblem(409, "TRACKING_NUMBER_IN_USE");
+            assertThat(refused.orderId()).isEqualTo(theirs);
+            shop.admin.post(order, "shipment", label.replace("true", "false")).expect(200);
+        }
     }
 
     @Test
@@ -100,7 +125,7 @@ class ShipmentImportIT {
                 WorkbookFactory.create(new ByteArrayInputStream(list.response().body()))) {
             var sheet = workbook.getSheetAt(0);
             for (var title : sheet.getRow(0)) {
-                if (title.getStringCellValue().equals("trackingNumber")) {
+                if (title.getStringCellValue().equals("Tracking number")) {
                     sheet.getRow(1)
                             .createCell(title.getColumnIndex())
                             .setCellValue(681_200_000_009.0);
@@ -112,6 +137,27 @@ class ShipmentImportIT {
         upload(filled.toByteArray(), "CJ");
 
         assertThat(numbersOf(order)).containsExactly("681200000009");
+    }
+
+    @Test
+    void a_choice_of_columns_is_remembered_for_the_next_file_with_the_same_titles() {
+        var first = shop.paid();
+        var second = shop.paid();
+        var titles = "Parcels of today\nNr. " + first + ";Label;Ours\n";
+        var file = (titles + "1;7301;" + first.number()).getBytes(KOREAN);
+        var next = (titles + "1;7302;" + second.number()).getBytes(KOREAN);
+        var staff = shop.admin.with("Content-Type", "application/octet-stream");
+
+        staff.send("POST", "/api/shipments/imports?carrier=CJ", file).expect(400);
+        var chosen = upload(file, "CJ&titleRow=2&columns=order:3,trackingNumber:2");
+        var preview = staff.send("POST", "/api/shipments/imports/columns", next).expect(200);
+        upload(next, "CJ");
+
+        assertThat(chosen.text("/columnsLeftOut/0")).isEqualTo("Nr. " + first);
+        assertThat(preview.at("remembered").asBoolean()).isTrue();
+        assertThat(preview.number("/fields/0/column")).isEqualTo(3);
+        assertThat(numbersOf(first)).containsExactly("7301");
+        assertThat(numbersOf(second)).containsExactly("7302");
     }
 
     private String resultOf(OrderId order, String carrier, String... numbers) {

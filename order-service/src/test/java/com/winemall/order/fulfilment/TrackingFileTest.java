@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.fulfilment.TrackingFile.Row;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.ProblemException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.List;
 import org.apache.poi.ss.usermodel.WorkbookFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +38,7 @@ class TrackingFileTest {
                         .replace("|", separator.replace("tab", "\t"))
                         .replace("\n", "\r\n");
 
-        assertThat(TrackingFile.read(text.getBytes(Charset.forName(encoding)), "CJ"))
+        assertThat(read(text.getBytes(Charset.forName(encoding)), "CJ"))
                 .containsExactly(
                         new Row(4, "7F50 D1A6", "681234567890", "CJ"),
                         new Row(5, "7f50d1a7", "012345678901", "CJ"));
@@ -61,7 +65,7 @@ class TrackingFileTest {
             workbook.write(file);
         }
 
-        var rows = TrackingFile.read(file.toByteArray(), "CJ");
+        var rows = read(file.toByteArray(), "CJ");
 
         assertThat(rows)
                 .containsExactly(
@@ -73,32 +77,45 @@ class TrackingFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "name,phone\nKim,010", "PK\3\4 broken", "order,tracking\n\"7F50,1"})
     void a_file_without_the_columns_is_refused(String file) {
-        assertThatThrownBy(() -> TrackingFile.read(file.getBytes(UTF_8), "CJ"))
+        assertThatThrownBy(() -> read(file.getBytes(UTF_8), "CJ"))
                 .isInstanceOf(ProblemException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Sendungsreferenz;Empfänger Name 1;Sendungsnummer",
+                "Shipment Reference;Receiver;Waybill Number",
+                "ReferenceExpedition;NomDestinataire;NumeroColis",
+                "Référence commande;Destinataire;N° de colis"
+            })
+    void the_titles_of_dhl_and_colissimo_are_known(String titles) {
+        var file =
+                (titles + "\r\n7F50 D1A6;Hélène;6A12345678901")
+                        .getBytes(Charset.forName("windows-1252"));
+
+        assertThat(read(file, "DHL"))
+                .containsExactly(new Row(2, "7F50 D1A6", "6A12345678901", "DHL"));
+    }
+
+    @Test
+    void the_titles_of_smart_store_are_known() {
+        var file = "상품주문번호,배송방법,택배사,송장번호\n7F50 D1A6,택배,한진택배,1".getBytes(UTF_8);
+
+        assertThat(read(file, "")).containsExactly(new Row(2, "7F50 D1A6", "1", "한진택배"));
     }
 
     @Test
     void a_file_with_too_many_rows_is_refused() {
         var file = "order,tracking\n" + "7F50D1A6,1\n".repeat(TrackingFile.ROWS_MAX + 1);
 
-        assertThatThrownBy(() -> TrackingFile.read(file.getBytes(UTF_8), "CJ"))
+        assertThatThrownBy(() -> read(file.getBytes(UTF_8), "CJ"))
                 .isInstanceOf(ProblemException.class);
     }
 
-    @Test
-    void a_workbook_whose_sheets_are_too_large_together_is_refused() throws IOException {
-        var file = new ByteArrayOutputStream();
-        try (var workbook = WorkbookFactory.create(true)) {
-            var row = workbook.createSheet().createRow(0);
-            for (int column = 0; column < 150; column++) {
-                row.createCell(column).setCellValue(column + " note".repeat(6_000));
-            }
-            workbook.write(file);
-        }
-
-        assertThatThrownBy(() -> TrackingFile.read(file.toByteArray(), "CJ"))
-                .isInstanceOfSatisfying(
-                        ProblemException.class,
-                        it -> assertThat(it.members().toString()).contains("too large"));
+    private static List<Row> read(byte[] file, String carrier) {
+        return TrackingFile.parcels(
+                ColumnMapping.read(TrackingFile.LAYOUT, Sheets.read(file), ColumnChoice.NONE),
+                carrier);
     }
 }

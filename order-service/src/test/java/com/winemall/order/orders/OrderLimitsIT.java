@@ -65,7 +65,7 @@ class OrderLimitsIT {
     }
 
     private Map<OrderId, PlaceOrder.Outcome> refuse(List<Order> placed) {
-        return transaction.execute(_ -> limits.refuse(placed));
+        return transaction.execute(_ -> limits.refuse(placed, _ -> false));
     }
 
     private void lock(UUID customer) {

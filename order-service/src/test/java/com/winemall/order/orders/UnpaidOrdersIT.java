@@ -3,12 +3,22 @@ package com.winemall.order.orders;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.ALMAVIVA;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.product.ProductEvent;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.sales.KnownMembers;
+import com.winemall.test.TestTopic;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -64,6 +74,56 @@ class UnpaidOrdersIT {
                 .param("customer", shop.customer.id().value())
                 .update();
         order(1).expect(202);
+    }
+
+    @Test
+    void staff_exceed_the_limit_and_the_merchant_raises_it_for_one_customer(
+            @Autowired KnownMembers members) {
+        var member = members.add("Kim", true);
+        var kim = shop.as(member.id());
+        var limit = "/api/customers/" + member.id() + "/unpaid-limit";
+        var support = shop.newStaff("SUPPORT");
+        kim.order(ALMAVIVA, 999).expect(202);
+        kim.order(ALMAVIVA, 100).assertProblem(409, "UNPAID_LIMIT_REACHED");
+
+        support.post(
+                        "/api/customers/" + member.id() + "/orders",
+                        Shop.linesOf(new OrderLine(ALMAVIVA, 100)))
+                .expect(202);
+
+        support.put(limit, "{\"bottlesMax\":1200}").expect(403);
+        shop.admin.put(limit, "{\"bottlesMax\":1000}").expect(400);
+        shop.admin.put(limit, "{\"bottlesMax\":1200}").expect(200);
+        assertThat(support.get(limit).number("/raised/bottlesMax")).isEqualTo(1200);
+        kim.order(ALMAVIVA, 100).expect(202);
+        assertThat(kim.order(ALMAVIVA, 2).expect(409).number("limit")).isEqualTo(1200);
+
+        shop.admin.delete(limit).expect(204);
+        assertThat(kim.order(ALMAVIVA, 1).expect(409).number("limit")).isEqualTo(1000);
+    }
+
+    @Test
+    void cases_count_with_their_bottles_in_the_limit_and_in_the_export(@Autowired PackSizes sizes) {
+        var wine = new ProductId(UUID.randomUUID());
+        try (TestTopic<ProductEvent> products = TestTopic.open(Topics.PRODUCT_EVENTS)) {
+            products.send(new ProductEvent.PackSizeChanged(wine, 2, 6));
+            products.send(new ProductEvent.PackSizeChanged(wine, 1, 12));
+        }
+        await().until(() -> sizes.of(wine) == 6);
+
+        shop.customer.order(wine, 167).assertProblem(409, "UNPAID_LIMIT_REACHED");
+        var order = shop.customer.order(wine, 166).expect(202).orderId();
+        assertThat(shop.customer.order(wine, 1).expect(409).number("unpaid")).isEqualTo(996);
+
+        shop.saga.accept(order, new PricedLine(wine, "Margaux", 600, 166, null, 6), Shop.WINDOW);
+        shop.customer.awaitStatus(order, "NOTPAYED");
+        assertThat(shop.get(order).number("/lines/0/packSize")).isEqualTo(6);
+        assertThat(
+                        shop.admin
+                                .with("Accept", "text/csv")
+                                .get("/api/orders?scope=all&q=" + order)
+                                .content())
+                .containsPattern("166 × Margaux\"?,\"?996");
     }
 
     private Answer order(int bottles) {

@@ -83,6 +83,7 @@ class PaymentIT {
     @AfterEach
     void bring_the_provider_back() {
         provider.down(false);
+        provider.setUp(true);
     }
 
     // Successful payments.
@@ -280,6 +281,18 @@ class PaymentIT {
         assertThat(unavailable.body().toString()).doesNotContainIgnoringCase("money");
         assertThat(status(order)).isEqualTo("NOTPAYED");
         shop.pay(order);
+    }
+
+    @Test
+    void a_shop_without_a_provider_takes_no_payment() {
+        var order = shop.accepted();
+        provider.setUp(false);
+
+        customer.post(order, "payment-sessions").assertProblem(409, "PAYMENTS_NOT_SET_UP");
+        customer.pay(order, "tok_ok").assertProblem(409, "PAYMENTS_NOT_SET_UP");
+
+        assertThat(status(order)).isEqualTo("NOTPAYED");
+        assertThat(provider.callsAbout(order)).isEmpty();
     }
 
     // Deadlines.

@@ -65,6 +65,7 @@ public final class RememberingProvider implements PaymentProvider {
     private final Map<OrderId, String> cards = new HashMap<>();
     private @Nullable String reference;
     private boolean down;
+    private boolean isSetUp = true;
     private boolean chargesAtOnce;
 
     /// The provider's state of one order.
@@ -82,6 +83,15 @@ public final class RememberingProvider implements PaymentProvider {
     }
 
     /// From now on the money is taken when a payment is confirmed.
+    public synchronized void setUp(boolean isSetUp) {
+        this.isSetUp = isSetUp;
+    }
+
+    @Override
+    public synchronized boolean isSetUp() {
+        return isSetUp;
+    }
+
     public synchronized void chargesAtOnce(boolean does) {
         chargesAtOnce = does;
     }

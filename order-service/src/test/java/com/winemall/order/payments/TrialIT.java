@@ -7,6 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.TestPropertySource;
@@ -14,6 +15,7 @@ import org.springframework.test.context.TestPropertySource;
 /// A new shop: it is being tried out, and has no store in which orders could be collected.
 @OrderServiceTest
 @TestPropertySource(properties = {"winemall.shop.trial=true", "winemall.fulfilment.pickup=false"})
+@Tag("slow")
 class TrialIT {
 
     @AutoClose private final Shop shop;

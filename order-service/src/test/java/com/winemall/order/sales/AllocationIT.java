@@ -22,6 +22,9 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -47,6 +50,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
 @OrderServiceTest
+@Tag("slow")
 class AllocationIT {
 
     private static final long PRICE = 29_000;
@@ -84,6 +88,21 @@ class AllocationIT {
     }
 
     @Test
+    void the_merchants_words_reach_the_customers_on_the_list_and_no_visitor() {
+        var seenByVisitors = plan(5, ",\"message\":\"A good year.\"");
+        merchant.change(id, "{\"message\":\"A great year.\"}").expect(200);
+        list(kim, 3);
+
+        var offer = (AllocationOffered) notices.await(it -> it.customerId().equals(kim.id()));
+
+        assertThat(tuple(offer.productId(), offer.message()))
+                .isEqualTo(tuple(merchant.wine, "A great year."));
+        assertThat(admin.get("/api/allocations/" + id).text("message")).isEqualTo("A great year.");
+        assertThat(seenByVisitors.content()).contains("Spring").doesNotContain("year");
+    }
+
+    @Test
+    @Tag("smoke")
     void a_customer_is_told_and_takes_a_part_and_later_the_rest() {
         plan(5, "");
         list(kim, 3, lee, 2);
@@ -247,6 +266,7 @@ class AllocationIT {
     }
 
     @Test
+    @Tag("smoke")
     void twenty_clicks_at_once_make_one_order() {
         plan(3, "");
         list(kim, 3);
@@ -359,12 +379,13 @@ class AllocationIT {
     }
 
     @Test
-    void an_open_allocation_gets_more_bottles_and_more_time_but_not_less() {
+    void an_open_allocation_gets_more_or_fewer_bottles_and_only_more_time() {
         plan(5, "");
 
         assertThat(merchant.change(id, "{\"quantity\":101}").code()).isEqualTo("NOT_ENOUGH_STOCK");
         assertThat(merchant.change(id, "{\"quantity\":8}").text("quantity")).isEqualTo("8");
-        assertThat(merchant.change(id, "{\"quantity\":7}").code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.change(id, "{\"quantity\":7}").text("quantity")).isEqualTo("7");
+        assertThat(merchant.change(id, "{\"quantity\":8}").text("quantity")).isEqualTo("8");
         assertThat(merchant.change(id, "{\"price\":1}").code()).isEqualTo("WRONG_STATUS");
         merchant.change(id, "{\"waitingLine\":true}").expect(400);
         merchant.endAt(id, Instant.now().plusSeconds(60)).expect(409);
@@ -471,6 +492,67 @@ class AllocationIT {
                 .extracting(row -> row.path("name").asString(), row -> row.path("spent").asLong())
                 .containsExactly(tuple("Lee", 3 * PRICE), tuple("Kim", PRICE));
         admin.get(event("/allocations/suggestion?months=0")).expect(400);
+    }
+
+    @Test
+    void an_imported_customer_gets_an_offer_before_claiming_the_account() {
+        var imported = members.addUnclaimed("Choi");
+        plan(4, "");
+
+        list(kim, 1, imported, 3);
+
+        assertThat(notices.await(it -> it.customerId().equals(imported.id())))
+                .isInstanceOf(AllocationOffered.class);
+    }
+
+    @Test
+    void the_list_of_customers_is_sorted_by_what_they_bought() {
+        plan(4, "");
+        list(kim, 1, lee, 3);
+        pay(take(lee, 3, "first").expect(201).orderId(), lee, 3);
+        pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
+        var directory = "/api/customers/directory?group=" + members.addGroup(park, kim, lee);
+
+        assertThat(admin.get(directory + "&sort=SPENT").at("content"))
+                .extracting(
+                        row -> row.at("/account/name").asString(),
+                        row -> row.at("/spending/spent").asLong())
+                .containsExactly(tuple("Lee", 3 * PRICE), tuple("Kim", PRICE), tuple("Park", 0L));
+        assertThat(admin.get(directory + "&sort=LAST_ORDER").values("name"))
+                .containsExactly("Kim", "Lee", "Park");
+        assertThat(admin.get(directory + "&size=2&page=1").values("name")).containsExactly("Lee");
+        assertThat(admin.get("/api/customers/" + lee.id() + "/spending").number("orders"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void money_that_was_charged_back_was_not_spent(@Autowired RememberingProvider provider) {
+        plan(4, "");
+        list(kim, 1, lee, 3);
+        pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
+        var disputed = take(lee, 3, "first").expect(201).orderId();
+        pay(disputed, lee, 3);
+        provider.dispute(
+                disputed,
+                new Dispute(
+                        "dp_" + disputed,
+                        DisputeStatus.LOST,
+                        3 * PRICE,
+                        "fraudulent",
+                        null,
+                        Instant.now()));
+        shop.report(disputed);
+        await().untilAsserted(() ->
+                assertThat(admin.get("/api/orders/" + disputed).text("hold"))
+                        .isEqualTo("CHARGEBACK"));
+        plan(100, "");
+
+        var suggested = admin.get(event("/allocations/suggestion?perCustomer=999"));
+
+        assertThat(suggested.at("rows"))
+                .extracting(row -> row.path("email").asString())
+                .contains(kim.email())
+                .doesNotContain(lee.email());
     }
 
     @Test

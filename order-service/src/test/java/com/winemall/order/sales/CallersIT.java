@@ -73,7 +73,7 @@ class CallersIT {
 
     @Test
     void staff_cannot_order_what_the_customer_could_not_nor_accept_the_terms() {
-        var stranger = new Member(new CustomerId(UUID.randomUUID()), "", "", true, true);
+        var stranger = new Member(new CustomerId(UUID.randomUUID()), "", "", true, true, null);
 
         assertThat(orderFor(stranger, lines(1, ""), "1").code()).isEqualTo("CUSTOMER_NOT_FOUND");
         assertThat(orderFor(members.add("Park", false), lines(1, ""), "2").code())

@@ -2,10 +2,12 @@ package com.winemall.order.sales;
 
 import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
@@ -16,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +26,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @OrderServiceTest
+@Tag("slow")
 class ChangeReleaseIT {
 
     private final int port;
@@ -74,11 +78,10 @@ class ChangeReleaseIT {
     }
 
     @Test
-    void the_end_of_an_open_event_can_change_and_its_quantity_cannot_fall() {
+    void the_end_of_an_open_event_can_change() {
         var event = merchant.opened(plan().endsAt(Instant.now().plusSeconds(400)));
         var soon = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
 
-        assertThat(merchant.change(event, "{\"quantity\":9}").code()).isEqualTo("WRONG_STATUS");
         assertThat(merchant.change(event, "{\"quantity\":10}").number("quantity"))
                 .as("nothing changes")
                 .isEqualTo(10);
@@ -89,6 +92,32 @@ class ChangeReleaseIT {
         assertThat(enter(event).text("outcome")).isEqualTo("ADMITTED");
         merchant.command(event, "close");
         assertThat(merchant.endAt(event, end).code()).isEqualTo("WRONG_STATUS");
+    }
+
+    @Test
+    void an_open_release_shrinks_to_what_is_promised_and_admits_no_more() {
+        var event = merchant.opened(plan());
+        enter(event).expect(201);
+        enter(event).expect(201);
+        var writeOffs = "/api/events/" + event + "/write-offs";
+        var dropped = "{\"quantity\":2,\"reason\":\"Dropped\"}";
+
+        var tooFew = merchant.change(event, "{\"quantity\":1}");
+        merchant.change(event, "{\"quantity\":5}").expect(200);
+        admin.with("Idempotency-Key", "a").post(writeOffs, dropped).expect(200);
+        admin.with("Idempotency-Key", "a").post(writeOffs, dropped).expect(200);
+
+        assertThat(tooFew.code()).isEqualTo("UNITS_PROMISED");
+        assertThat(tooFew.number("promised")).isEqualTo(2);
+        assertThat(merchant.view(event).number("remaining")).isEqualTo(1);
+        enter(event).expect(201);
+        await().until(() -> enter(event).code().equals("SOLD_OUT"));
+        await().untilAsserted(() ->
+                assertThat(warehouse.reductions(event))
+                        .extracting(ReduceAllotment::givenBack, ReduceAllotment::writtenOff)
+                        .containsExactlyInAnyOrder(tuple(5, 0), tuple(5, 2)));
+        await().untilAsserted(() ->
+                assertThat(admin.get("/api/events/" + event + "/audit").number("drift")).isZero());
     }
 
     @Test
@@ -109,6 +138,43 @@ class ChangeReleaseIT {
     }
 
     @Test
+    void the_lookup_for_mails_has_the_real_openings_and_follows_a_cancellation() {
+        var forAll = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
+        var event = merchant.opened(plan().vipFirst(2, forAll));
+        var service = vip().withToken(null);
+
+        var open = service.get("/lookups/sales/" + event).expect(200);
+        assertThat(open.body().propertyNames())
+                .contains(
+                        "id",
+                        "release",
+                        "name",
+                        "productId",
+                        "endsAt",
+                        "lottery",
+                        "boughtBefore",
+                        "over");
+        assertThat(open.text("/openings/0/grade")).isEqualTo("VIP");
+        assertThat(open.time("/openings/0/at")).isBefore(Instant.now());
+        assertThat(open.time("/openings/1/at")).isEqualTo(forAll);
+        assertThat(open.at("/openings/1/blocked")).hasToString("false");
+        assertThat(
+                        service.get("/lookups/sales/" + merchant.created(plan()))
+                                .at("/openings/0")
+                                .propertyNames())
+                .containsExactlyInAnyOrder("at", "blocked");
+        assertThat(service.get("/lookups/releases").content()).contains(event.toString());
+
+        Client.admin(service.port())
+                .post("/api/events/" + event + "/cancellation", "{\"message\":\"Corked.\"}");
+
+        var calledOff = service.get("/lookups/sales/" + event);
+        assertThat(calledOff.text("calledOff")).isEqualTo("Corked.");
+        assertThat(calledOff.at("over").asBoolean()).isTrue();
+        assertThat(service.get("/lookups/releases").content()).doesNotContain(event.toString());
+    }
+
+    @Test
     void tiers_can_be_changed_until_the_event_opens() {
         var event = merchant.created(plan());
         var start = merchant.view(event).text("startsAt");
@@ -121,6 +187,27 @@ class ChangeReleaseIT {
         assertThat(merchant.change(event, tiers(start, later)).at("tiers").size()).isEqualTo(2);
         assertThat(merchant.view(event).at("tiers").size()).isEqualTo(2);
         assertThat(merchant.change(event, "{\"tiers\":null}").has("tiers")).isFalse();
+    }
+
+    @Test
+    void a_group_enters_before_all_other_customers() {
+        var club = UUID.randomUUID();
+        var event = merchant.created(plan());
+        var start = merchant.view(event).text("startsAt");
+        var tiers = "{\"tiers\":[{\"groupId\":\"%s\",\"opensAt\":\"%s\"}%s]}";
+        var forAll = ",{\"opensAt\":\"%s\"}".formatted(Instant.parse(start).plusSeconds(60));
+
+        assertThat(merchant.change(event, tiers.formatted(club, start, "")).invalidField())
+                .isEqualTo("tiers[0].groupId");
+        merchant.change(event, tiers.formatted(club, start, forAll)).expect(200);
+        merchant.command(event, "open").expect(200);
+        merchant.awaitStatus(event, "OPEN");
+
+        assertThat(enter(event, vip()).code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(
+                        enter(event, Client.newPerson(port, id -> TestTokens.inGroup(id, club)))
+                                .text("outcome"))
+                .isEqualTo("ADMITTED");
     }
 
     private static String tiers(Object first, Object second) {

@@ -1,23 +1,77 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.order.shop.MemberDirectory;
 import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Stands in for user-service's lookups.
-public final class KnownMembers implements Members {
+public final class KnownMembers implements Members, MemberDirectory {
 
     private final List<Member> members = new CopyOnWriteArrayList<>();
+    private final Map<UUID, List<CustomerId>> groups = new ConcurrentHashMap<>();
 
     public Member add(String name, boolean emailConfirmed) {
-        var id = new CustomerId(UUID.randomUUID());
-        var member = new Member(id, id + "@example.com", name, emailConfirmed, false);
+        return add(new CustomerId(UUID.randomUUID()), name, emailConfirmed);
+    }
+
+    public Member add(CustomerId id, String name, boolean emailConfirmed) {
+        var member = new Member(id, id + "@example.com", name, emailConfirmed, false, null);
         members.add(member);
         return member;
+    }
+
+    /// Adds an imported account that has not been claimed.
+    public Member addUnclaimed(String name) {
+        var id = new CustomerId(UUID.randomUUID());
+        var member = new Member(id, id + "@example.com", name, false, false, true);
+        members.add(member);
+        return member;
+    }
+
+    /// Returns the id of a new group, whose members are listed in this order.
+    public UUID addGroup(Member... inGroup) {
+        var group = UUID.randomUUID();
+        groups.put(group, Stream.of(inGroup).map(Member::id).toList());
+        return group;
+    }
+
+    @Override
+    public Matches matching(
+            @Nullable UUID group,
+            @Nullable Only only,
+            boolean byName,
+            @Nullable Integer limit,
+            String authorization) {
+        var ids =
+                group == null
+                        ? members.stream().map(Member::id).toList()
+                        : groups.getOrDefault(group, List.of());
+        return new Matches(
+                ids.stream().limit(limit == null ? ids.size() : limit).toList(), ids.size());
+    }
+
+    @Override
+    public List<Account> accounts(List<CustomerId> ids, String authorization) {
+        return withIds(ids, authorization).stream()
+                .map(it ->
+                        new Account(
+                                it.id(),
+                                it.email(),
+                                it.name(),
+                                List.of(),
+                                null,
+                                it.unclaimed() != null,
+                                false))
+                .toList();
     }
 
     @Override

@@ -71,6 +71,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 @OrderServiceTest
+@Tag("slow")
 class ReleaseSaleIT {
 
     private static final long PRICE = 9_000;
@@ -107,6 +108,7 @@ class ReleaseSaleIT {
     // Many customers at once.
 
     @Test
+    @Tag("smoke")
     void a_crowd_gets_all_units_once() {
         var results = open(Topics.ORDER_ENTRIES);
         var event = merchant.opened(plan().quantity(100));
@@ -144,6 +146,7 @@ class ReleaseSaleIT {
     }
 
     @Test
+    @Tag("smoke")
     void an_admitted_entry_is_an_order_of_the_event() {
         var results = open(Topics.ORDER_ENTRIES);
         var event = merchant.opened(plan().quantity(3).perCustomer(2));
@@ -585,7 +588,10 @@ class ReleaseSaleIT {
         assertThat(warehouse.earmarks(event))
                 .extracting(EarmarkStock::version, EarmarkStock::quantity)
                 .containsExactly(tuple(1, 10), tuple(2, 12));
-        assertThat(admin.get("/audit/sale-events?limit=1000").body().toString())
+        assertThat(admin.get("/audit/sale-events?ids=" + event).body().toString())
+                .contains(event.toString());
+        assertThat(admin.get("/audit/changes?since=2999-01-01T00:00:00Z").body().toString())
+                .as("a sale that is not over always counts as changed")
                 .contains(event.toString());
         merchant.command(event, "close");
         merchant.awaitStored(event, "CLOSED");
@@ -914,7 +920,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void the_wish_of_a_customer_with_too_many_unpaid_bottles_is_not_granted() {
+    void staff_grant_a_wish_beyond_the_customers_limit_of_unpaid_bottles() {
         var event = merchant.opened(plan().quantity(5));
         var guest = newGuest();
         var entry = enter(event, guest);
@@ -925,13 +931,10 @@ class ReleaseSaleIT {
         var id = wishes(event).text("/content/0/id");
         var unpaid = guest.order(wine, 999).orderId();
 
-        var refused = grant(event, id, 2);
+        var allowed = inBackground(() -> grant(event, id, 2));
 
-        refused.assertProblem(409, "CUSTOMER_OWES_PAYMENTS");
-        var allowed = inBackground(() -> grant(event, id, 1));
-        var placed = granted(guest, unpaid);
-        accept(placed.orderId());
-        assertThat(allowed.join().number("granted")).isEqualTo(1);
+        accept(granted(guest, unpaid).orderId());
+        assertThat(allowed.join().number("granted")).isEqualTo(2);
     }
 
     @Test
@@ -1389,6 +1392,7 @@ class ReleaseSaleIT {
         assertThat(audit.number("sold")).isEqualTo(sold);
         assertThat(audit.number("withdrawn")).isEqualTo(withdrawn);
         assertThat(shop.brokenChecks()).isEmpty();
+        assertThat(shop.brokenChecksSince(Instant.now().minusSeconds(2))).isEmpty();
     }
 
     private void accept(OrderId order) {

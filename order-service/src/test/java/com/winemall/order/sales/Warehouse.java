@@ -6,9 +6,11 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
@@ -87,6 +89,10 @@ final class Warehouse implements AutoCloseable {
         return heard(AllotStock.class, event).toList();
     }
 
+    List<ReduceAllotment> reductions(EventId event) {
+        return heard(ReduceAllotment.class, event).distinct().toList();
+    }
+
     boolean isReturned(EventId event) {
         return heard(ReturnAllotment.class, event).findAny().isPresent();
     }
@@ -118,6 +124,12 @@ final class Warehouse implements AutoCloseable {
                 REPLIES.send(new StockEarmarked(it.commandId(), it.eventId(), units));
             }
             case AllotStock it -> REPLIES.send(allot(it));
+            case ReduceAllotment it ->
+                    REPLIES.send(
+                            new AllotmentReduced(
+                                    it.commandId(),
+                                    it.eventId(),
+                                    it.givenBack() + it.writtenOff()));
             case ReturnAllotment it ->
                     REPLIES.send(
                             new AllotmentReturned(
@@ -136,7 +148,8 @@ final class Warehouse implements AutoCloseable {
                     command.commandId(), command.eventId(), command.quantity(), available);
         }
         long price = command.price() == null ? LIST_PRICE : command.price();
-        return new StockAllotted(command.commandId(), command.eventId(), command.quantity(), price);
+        return new StockAllotted(
+                command.commandId(), command.eventId(), command.quantity(), price, null);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -79,6 +80,26 @@ class HolidayIT {
         shop.pay(order);
         shop.refund(order, 1_000);
         shop.awaitRefunds(order, "REFUNDED");
+    }
+
+    @Test
+    void closed_days_are_added_to_the_time_to_collect_and_staff_can_add_more() {
+        var store = shop.visitor.get("/api/fulfilment").text("/stores/0/id");
+        var pickup = ",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":\"%s\"}".formatted(store);
+        var order = shop.pay(shop.accept(shop.order(pickup).expect(202).orderId()));
+        var collectBy = shop.admin.post(order, "readiness").expect(200).time("/pickup/collectBy");
+
+        close(now, tomorrow).expect(200);
+
+        var moved = shop.saga.await(2, order, OrderReady.class).getLast();
+        assertThat(moved.extended()).isTrue();
+        assertThat(moved.collectBy()).isAfter(collectBy.plus(Duration.ofHours(23)));
+        var deadline = "/api/orders/" + order + "/deadline";
+        var later = now.plus(Duration.ofDays(40));
+        var body = "{\"until\":\"%s\"}".formatted(later);
+        shop.customer.put(deadline, body).expect(403);
+        assertThat(shop.admin.put(deadline, body).expect(200).time("/pickup/collectBy"))
+                .isEqualTo(later);
     }
 
     @Test

@@ -20,7 +20,7 @@ class UserServiceMembersTest {
     private static final String LOOKUP = "POST /api/users/lookups";
 
     @AutoClose private final ScriptedServer users = new ScriptedServer();
-    private final Members members =
+    private final UserServiceMembers members =
             new UserServiceMembers(
                     new UserServiceMembers.Settings(Instances.valueOf(users.url())),
                     RestClient.builder());
@@ -42,11 +42,36 @@ class UserServiceMembersTest {
         var found = members.withEmails(emails, "Bearer of-the-operator");
 
         assertThat(found)
-                .containsExactly(new Members.Member(id, "kim@example.com", "Kim", true, false));
+                .containsExactly(
+                        new Members.Member(id, "kim@example.com", "Kim", true, false, null));
         assertThat(users.requests().getLast().body())
                 .isEqualTo("{\"emails\":[\"501@example.com\"]}");
         assertThat(users.requests().getLast().header("Authorization"))
                 .isEqualTo("Bearer of-the-operator");
+    }
+
+    @Test
+    void the_directory_is_read_as_user_service_writes_it() {
+        var id = new CustomerId(UUID.randomUUID());
+        users.answer(
+                "GET /api/users/directory/ids",
+                200,
+                "{\"ids\":[\"%s\"],\"total\":7}".formatted(id));
+        users.answer(
+                "POST /api/users/directory/entries",
+                200,
+                """
+                [{"id":"%s","email":"kim@example.com","name":"Kim","groups":[],
+                  "unclaimed":true,"consenting":false}]
+                """
+                        .formatted(id));
+
+        assertThat(members.matching(null, MemberDirectory.Only.UNCLAIMED, true, 1, "Bearer x"))
+                .isEqualTo(new MemberDirectory.Matches(List.of(id), 7));
+        assertThat(members.accounts(List.of(id), "Bearer x"))
+                .containsExactly(
+                        new MemberDirectory.Account(
+                                id, "kim@example.com", "Kim", List.of(), null, true, false));
     }
 
     @Test

@@ -7,12 +7,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.TestPropertySource;
 
 @ShopTest
 @TestPropertySource(properties = "winemall.shop.adult-check=ACCESS")
+@Tag("slow")
 class AdultsOnlyCrawlersIT {
 
     private final String address;

@@ -6,12 +6,15 @@ import static com.winemall.pages.StorefrontIT.heading;
 import static com.winemall.pages.StorefrontIT.logIn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -46,10 +49,37 @@ class AllocationPagesIT {
         button(page, "None this time").click();
         assertThat(page.getByText("You can change your mind")).isVisible();
         button(page, "One fewer").click();
-        button(page, "Take 2 bottles for 500,000 won").click();
+        button(page, "Order 2 bottles for 500,000 won").click();
 
         assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
         assertThat(shop.allocations.received).containsExactly(Map.of("quantity", 2));
+    }
+
+    @Test
+    void a_wine_whose_bottles_are_all_in_a_sale_leads_to_that_sale_with_its_price(Page page) {
+        shop.wines.get(FakeShop.ALMAVIVA).putAll(Map.of("available", 0, "price", 300_000));
+        shop.allocations.offer(3);
+        shop.releases
+                .events
+                .get("before")
+                .putAll(Map.of("productId", FakeShop.SOLD_OUT, "price", 777_000));
+        logIn(page, address);
+        page.navigate(address);
+        var cards = page.locator(".product-card");
+
+        assertThat(cards.first()).containsText(Pattern.compile("3 set aside for you.*250,000 won"));
+        assertThat(page.locator(".product-card:has([href='/events/before'])"))
+                .containsText("777,000 won");
+
+        cards.first().getByRole(AriaRole.LINK).click();
+        assertThat(page.locator(".product").getByText("Order 3 bottles for 750,000 won"))
+                .isVisible();
+        assertThat(page.getByText("Sold out")).hasCount(0);
+
+        page.navigate(address + "/products/" + FakeShop.SOLD_OUT);
+        assertThat(page.locator(".buy-box:has([href='/events/before'])"))
+                .containsText("777,000 won");
+        assertThat(page.locator("[name=whenOutOfStock]")).hasCount(0);
     }
 
     @Test
@@ -63,10 +93,17 @@ class AllocationPagesIT {
         assertThat(page.getByText("That is 1 too many")).isVisible();
         assertThat(button(page, "Save and send the offers")).isHidden();
         var file = "kim@example.com,4\nlee@example.com,2\npark@exmple.com,1".getBytes(UTF_8);
-        page.getByLabel("Or upload a CSV file")
+        page.getByText("Use a group").click();
+        button(page, "Fill the list").click();
+        assertThat(list).hasValue("seoyeon@example.com\t1");
+        page.getByLabel("Or upload a file")
                 .setInputFiles(new FilePayload("list.csv", "text/csv", file));
+        button(page, "Use this list").click();
         assertThat(page.getByText("Has no account")).isVisible();
         assertThat(page.getByText("1 row will be left out")).isVisible();
+        button(page, "Create accounts for 1 customer").click();
+        await().until(() ->
+                shop.customers.changes.contains("/api/users/imports?titleRow=0&columns=email:1"));
         button(page, "Save and send the offers").click();
 
         assertThat(page.getByLabel("Who took what")).containsText("lee@example.com");
@@ -90,7 +127,8 @@ class AllocationPagesIT {
 
         page.locator("[type=file]")
                 .setInputFiles(new FilePayload("list.csv", "text/csv", list.getBytes(UTF_8)));
-        page.locator(".list-editor .primary").click();
+        button(page, "Use this list").click();
+        button(page, "Save and send the offers").click();
 
         assertThat(page.locator(".shares tbody tr")).hasCount(5_000);
     }
@@ -118,7 +156,7 @@ class AllocationPagesIT {
 
         button(page, "Call off").click();
         assertThat(heading(page, "Call the allocation off?")).isVisible();
-        page.getByLabel("Your words to the customers").fill("Corked.");
+        page.getByLabel("Your message to the customers").fill("Corked.");
         page.locator("dialog[open] .danger").click();
 
         assertThat(page.getByText("1 order cancelled, 2 customers told.")).isVisible();
@@ -140,16 +178,16 @@ class AllocationPagesIT {
         page.navigate(address + CONSOLE);
 
         page.getByText("Or start from what customers bought").click();
-        assertThat(page.getByText("in proportion to what each customer has paid")).isVisible();
+        assertThat(page.getByText("in proportion to what each customer has spent")).isVisible();
         button(page, "Suggest a list").click();
-        assertThat(page.getByText("1 customer, 6 of 6 bottles")).isVisible();
-        page.getByText("Give bottles by hand").click();
+        assertThat(page.getByText("1 customer, 6 of 6 units")).isVisible();
+        page.getByText("Assign bottles manually").click();
         var form = page.locator("details[open]").first();
         form.locator("[name=email]").fill("lee@example.com");
         form.locator("[name=quantity]").fill("1");
         button(page, "Place the order").click();
 
-        assertThat(page.getByText("The order is placed")).isVisible();
+        assertThat(page.getByText("The order has been placed")).isVisible();
         assertThat(shop.allocations.received)
                 .containsExactly(Map.of("email", "lee@example.com", "quantity", 1));
     }

@@ -46,7 +46,7 @@ class ConfirmEmailIT {
         assertThat(page.getByText("The link is on its way.")).isVisible();
         button(page, "Get this coupon").first().click();
 
-        assertThat(page.getByText("42nd in line")).isVisible();
+        assertThat(page.getByText("42nd in the queue")).isVisible();
         assertThat(page.getByText("Please confirm")).isHidden();
     }
 
@@ -85,7 +85,8 @@ class ConfirmEmailIT {
         page.keyboard().press("Enter");
 
         assertThat(page.getByRole(AriaRole.ALERT))
-                .hasText("Too many wrong passwords. Please try again in 30 seconds.");
+                .hasText(
+                        "There have been too many failed sign-in attempts. Please try again in 30 seconds.");
     }
 
     private static Locator button(Page page, String name) {

@@ -49,6 +49,28 @@ class ConsoleFormsIT {
     }
 
     @Test
+    void the_report_of_sales_takes_a_period_and_leads_to_what_a_release_earned(Page page) {
+        shop.role = "SUPPORT";
+        logIn(page, address);
+        page.navigate(address + "/console/sales");
+        var wines = page.getByLabel("By wine").locator("tbody tr");
+        assertThat(wines).hasCount(10);
+        assertThat(page.getByText("Former customer")).isVisible();
+
+        button(page, "Show 2 more").click();
+        assertThat(wines).hasCount(12);
+        page.getByLabel("First day").fill("2026-03-01");
+        page.getByLabel("Last day").fill("2026-03-30");
+        var asked =
+                page.waitForRequest(
+                        "**/api/reports/**", () -> page.locator(".period .primary").click());
+        link(page, "Spring").click();
+
+        assertThat(asked.url()).endsWith("from=2026-03-01&until=2026-03-30");
+        assertThat(page.locator("h1")).hasText("What “Spring” earned");
+    }
+
+    @Test
     void a_new_wine_is_shown_as_in_the_shop_while_it_is_typed(Page page) {
         page.navigate(address + "/console/stock");
         assertThat(link(page, "Add a wine")).hasCount(2);
@@ -56,7 +78,7 @@ class ConsoleFormsIT {
         var card = page.locator(".product-card");
         var blank = card.locator("img").getAttribute("src");
         assertThat(page.getByLabel("LWIN")).isHidden();
-        assertThat(page.locator("datalist option")).hasCount(2);
+        assertThat(page.locator("datalist option")).hasCount(3);
 
         fill(
                 page.locator("main form"),
@@ -71,11 +93,14 @@ class ConsoleFormsIT {
                 "initialStock=12");
 
         assertThat(card)
-                .hasText(Pattern.compile("12 left\\s*Kabinett 2022\\s*Chile, Maipo\\s*40,000 won"));
+                .hasText(
+                        Pattern.compile(
+                                "12 left\\s*Weingut Test Kabinett 2022\\s*Chile, Maipo\\s*40,000 won"));
         assertThat(card.locator("img")).not().hasAttribute("src", blank);
         button(page, "Add wine").click();
         assertThat(page).hasURL(address + "/console/stock/" + FakeCatalogue.ADDED);
-        assertThat(page.locator("main .notice")).hasText("“Kabinett 2022” is in the shop.");
+        assertThat(page.locator("main .notice"))
+                .hasText("“Weingut Test Kabinett 2022” is in the shop.");
         assertThat(shop.catalogue.received.getFirst())
                 .containsAllEntriesOf(
                         Map.of(
@@ -87,6 +112,69 @@ class ConsoleFormsIT {
                                 750,
                                 "initialStock",
                                 12));
+    }
+
+    @Test
+    void the_next_vintage_is_a_copy_with_its_own_stock_that_need_not_be_on_sale(Page page) {
+        page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+
+        link(page, "Next vintage").click();
+        page.getByLabel("Bottles on hand").fill("6");
+        page.getByLabel("Put it on sale at once").uncheck();
+        button(page, "Add wine").click();
+
+        assertThat(page.locator("main .notice")).containsText("is not on sale yet");
+        assertThat(shop.catalogue.received.getFirst())
+                .containsAllEntriesOf(
+                        Map.of(
+                                "producer",
+                                "Viña Almaviva",
+                                "nameKo",
+                                "알마비바",
+                                "vintage",
+                                2021,
+                                "initialStock",
+                                6,
+                                "forSale",
+                                false));
+    }
+
+    @Test
+    void a_wine_gets_a_note_foods_and_scores_that_its_page_shows(Page page) {
+        page.navigate(address + "/console/new-wine?copy=" + FakeShop.ALMAVIVA);
+        page.getByText("Tasting note, food and critics").click();
+        fill(
+                page.locator("main form"),
+                "initialStock=6",
+                "tastingNote=Cassis.",
+                "pairings=Steak, Lamb",
+                "score.0.critic=James Suckling",
+                "score.0.points=95",
+                "score.1.critic=Jancis Robinson",
+                "score.1.outOf=20",
+                "score.1.points=17.5");
+        button(page, "Add wine").click();
+        link(page, "What customers see").click();
+
+        assertThat(page.locator(".facts")).containsText("Cassis.");
+        assertThat(page.locator(".facts dd p"))
+                .hasText(new String[] {"95/100 James Suckling", "17.5/20 Jancis Robinson"});
+        assertThat(shop.catalogue.received.getFirst())
+                .containsEntry("pairings", List.of("Steak", "Lamb"));
+    }
+
+    @Test
+    void a_name_that_is_not_translated_gets_the_merchants_translation(Page page) {
+        page.navigate(address + "/console/translations");
+
+        button(page, "Translate").click();
+        assertThat(page.getByLabel("In Hangul")).isFocused();
+        page.getByLabel("In Hangul").fill("빌 호수");
+        button(page, "Save").click();
+
+        assertThat(page.getByText("of your wines are translated")).isVisible();
+        link(page, "Your translations").click();
+        assertThat(page.locator("tbody tr")).containsText("Bielersee빌 호수Regions");
     }
 
     @Test
@@ -125,7 +213,7 @@ class ConsoleFormsIT {
         assertThat(page.locator("tbody tr:not(.over)")).hasCount(3);
         page.locator("tbody a[href$=closed]").click();
         delete(page);
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Customers have ordered or waited");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Customers have ordered or queued");
         page.goBack();
         assertThat(heading(page, "Releases").first()).isVisible();
         assertThat(page.locator("main .notice")).isHidden();
@@ -150,15 +238,22 @@ class ConsoleFormsIT {
                 "The bottles are in stock.",
                 "received=6",
                 "reference=b");
+        page.navigate(address + "/console/events/open");
+        assertEmptied(
+                unfold(page, "Write off broken bottles"),
+                "The bottles have been written off.",
+                "broken=2",
+                "reason=dropped");
         page.navigate(address + "/console/allocations/" + FakeAllocations.ID);
         assertEmptied(
-                unfold(page, "Give bottles by hand"),
-                "The order is placed.",
+                unfold(page, "Assign bottles manually"),
+                "The order has been placed.",
                 "email=lee@example.com",
                 "quantity=1");
         page.navigate(address + "/console/orders/PREPARING");
         var refund = unfold(page, "Refund");
         button(page, "All bottles").click();
+        refund.getByLabel("Put the bottles back on sale").check();
         assertEmptied(refund, "under way", "reason=broken", "message=Sorry");
         page.navigate(address + "/console/staff");
         var invitation = unfold(page, "Invite, or change a role");
@@ -184,6 +279,31 @@ class ConsoleFormsIT {
     }
 
     @Test
+    void a_shop_in_euros_takes_amounts_as_people_write_them(Page page) {
+        page.route(address + "/console/**", PickupPagesIT::sellFromFrance);
+        page.navigate(address + "/console/new-wine");
+        page.getByLabel("Price (EUR)").fill("19.99");
+        assertThat(page.locator(".product-card")).containsText("€19.99");
+
+        page.navigate(address + "/console/coupons");
+        var campaign = unfold(page, "New campaign");
+        var until = "validUntil=2099-12-31T23:59";
+        campaign.getByText("Percent").click();
+        assertEmptied(campaign, "Saved.", "name=May", "value=10", "quantity=5", until);
+        campaign.getByLabel("How much (EUR)").fill("4.35");
+        campaign.getByLabel("Minimum order (EUR)").fill("50");
+        assertEmptied(campaign, "Saved.", "name=June", "quantity=5", until);
+
+        page.navigate(address + "/console/orders/PREPARING");
+        unfold(page, "Refund").getByLabel("A different amount (EUR)").fill("12.5");
+        assertThat(page.getByText("The customer gets €12.50")).isVisible();
+
+        assertThat(shop.console.actions).hasSize(2);
+        assertThat(shop.console.actions.getFirst()).contains("value=10}");
+        assertThat(shop.console.actions.getLast()).contains("value=435", "minimumSubtotal=5000");
+    }
+
+    @Test
     void a_form_that_is_gone_after_it_was_sent_leaves_a_word(Page page) {
         shop.orders.get("PREPARING").put("fulfilment", Map.of("type", "PICKUP", "storeId", "s1"));
         page.navigate(address + "/console/orders/PREPARING");
@@ -195,12 +315,13 @@ class ConsoleFormsIT {
     }
 
     @Test
-    void broken_bottles_stay_off_the_shelf_when_their_number_is_typed_last(Page page) {
+    void staff_have_to_choose_whether_refunded_bottles_are_sold_again(Page page) {
         page.navigate(address + "/console/orders/PREPARING");
         var refund = unfold(page, "Refund");
 
-        refund.getByLabel("Sell the bottles again").uncheck();
-        refund.getByLabel("Bottles of Almaviva").fill("1");
+        refund.getByLabel("Bottles of Viña Almaviva 2020").fill("1");
+        assertThat(refund.locator("[name=restock]:invalid")).hasCount(2);
+        refund.getByLabel("Do not sell them").check();
 
         assertEmptied(refund, "under way", "reason=broken");
         assertThat(shop.console.actions.getFirst()).contains("restock=false");
@@ -212,7 +333,7 @@ class ConsoleFormsIT {
         saga.keySet().removeAll(List.of("stuckReason", "pendingCommand"));
         saga.put("state", "ORDER_COMPLETED");
         page.navigate(address + "/console/orders/" + FakeShop.UNPAID);
-        var fold = page.getByText("If the order does not go on");
+        var fold = page.getByText("If the order is stuck");
 
         assertThat(fold).isVisible();
         assertThat(button(page, "Pause order")).isHidden();
@@ -242,9 +363,30 @@ class ConsoleFormsIT {
                         new String[] {
                             "Cellar Packs, ships",
                             "Support Answers customers",
-                            "Administrator May do everything"
+                            "Administrator Can do everything"
                         });
         assertThat(roles.first()).containsText("Returns, Stock.");
+    }
+
+    @Test
+    void a_finding_is_repaired_as_its_preview_shows_or_acknowledged_with_a_reason(Page page) {
+        page.navigate(address + "/console/audit");
+        var dialog = page.locator("dialog[open]");
+
+        button(page, "Repair").click();
+        assertThat(dialog).containsText("its customer is told. 450,000 won");
+        dialog.getByText("End the order, and return its money").click();
+        assertThat(dialog).not().containsText("450,000");
+        dialog.locator("button.danger").click();
+        button(page, "Acknowledge").click();
+        dialog.getByLabel("Reason").fill("counted by hand");
+        dialog.locator("button.danger").click();
+
+        assertThat(dialog).hasCount(0);
+        assertThat(shop.console.actions).hasSize(2);
+        assertThat(shop.console.actions.getFirst())
+                .contains("/repairs", "END_ORDER", "fedcba9876543210");
+        assertThat(shop.console.actions.getLast()).contains("/acknowledgement", "counted by hand");
     }
 
     @Test
@@ -272,7 +414,7 @@ class ConsoleFormsIT {
     }
 
     private static Locator input(Locator form, String field) {
-        return form.locator("[name=%s]".formatted(field.substring(0, field.indexOf('='))));
+        return form.locator("[name='%s']".formatted(field.substring(0, field.indexOf('='))));
     }
 
     private static void assertEmptied(Locator form, String words, String... fields) {

@@ -18,7 +18,6 @@ import com.microsoft.playwright.options.LoadState;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -45,15 +44,19 @@ class ConsoleIT {
             List.of(
                     "/console",
                     "/console/system",
+                    "/console/customers",
+                    "/console/customer-groups",
                     "/console/customers?q=Kim",
                     "/console/customers/018f0000-0000-7000-8000-0000000000aa",
                     "/console/packing",
                     "/console/packing/PREPARING",
                     "/console/packing/slips",
+                    "/console/deliveries",
                     "/console/pickup",
                     "/console/returns",
                     "/console/payments",
                     "/console/orders",
+                    "/console/sagas",
                     "/console/orders/" + FakeShop.UNPAID,
                     "/console/orders/PREPARING",
                     "/console/events",
@@ -61,10 +64,19 @@ class ConsoleIT {
                     "/console/events/open",
                     "/console/events/closed",
                     "/console/allocations",
+                    "/console/announcements",
                     "/console/stock",
                     "/console/stock/" + FakeShop.ALMAVIVA,
                     "/console/new-wine",
+                    "/console/translations",
                     "/console/coupons",
+                    "/console/sales",
+                    "/console/opening",
+                    "/console/settings",
+                    "/console/settings/delivery",
+                    "/console/settings/orders",
+                    "/console/settings/texts",
+                    "/console/settings/history",
                     "/console/holidays",
                     "/console/mails",
                     "/console/dead-letters",
@@ -144,9 +156,11 @@ class ConsoleIT {
         logIn(page, address);
         page.navigate(address + "/console/returns");
 
-        button(page, "We have it").click();
+        button(page, "Mark as received").click();
+        page.getByLabel("Do not sell them").check();
         page.getByRole(AriaRole.DIALOG)
-                .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("We have it"))
+                .getByRole(
+                        AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Mark as received"))
                 .click();
 
         assertThat(page.getByText("refunded", new Page.GetByTextOptions().setExact(true)))
@@ -230,7 +244,7 @@ class ConsoleIT {
         keys.enter(dialog(page).locator("button.danger"));
         assertThat(page.locator("main .notice")).containsText("was deleted");
 
-        keys.enter(link(page, "Almaviva 2020"));
+        keys.enter(link(page, "Viña Almaviva 2020"));
         keys.enter(page.getByText("Receive bottles"));
         keys.type(unfolded(page).getByLabel("Bottles"), "60");
         keys.type(unfolded(page).getByLabel("Reference"), "delivery note 7");
@@ -240,7 +254,8 @@ class ConsoleIT {
         keys.enter(menu(page, "Packing"));
         keys.enter(page.locator("main a[href='/console/orders/PREPARING']"));
         keys.enter(page.getByText("Refund", exactly()));
-        keys.press(page.getByLabel("Bottles of Almaviva"), "ArrowUp");
+        keys.press(page.getByLabel("Bottles of Viña Almaviva 2020"), "ArrowUp");
+        keys.press(unfolded(page).getByLabel("Put the bottles back on sale"), "Space");
         keys.type(unfolded(page).getByLabel("Reason"), "broken");
         keys.send();
         assertThat(page.getByText("225,000 won: under way")).isVisible();
@@ -254,13 +269,13 @@ class ConsoleIT {
         keys.enter(menu(page, "Pick-up"));
         keys.type(page.getByLabel("The customer's code"), "012345");
         keys.send();
-        keys.press(page.getByLabel("An identity document"), "Space");
+        keys.press(page.getByLabel("I have checked the ID"), "Space");
         keys.enter(button(page, "Mark as picked up"));
         assertThat(page.getByText("Handed over.")).isVisible();
 
         keys.enter(menu(page, "Returns"));
-        keys.enter(button(page, "We have it"));
-        keys.press(page.getByLabel("Sell it again"), "Space");
+        keys.enter(button(page, "Mark as received"));
+        keys.press(page.getByLabel("Put the bottles back on sale"), "Space");
         keys.enter(dialog(page).locator("button.danger"));
         assertThat(page.getByText("refunded", exactly())).isVisible();
 
@@ -268,12 +283,11 @@ class ConsoleIT {
         keys.enter(page.getByText("Invite, or change a role"));
         keys.type(unfolded(page).getByLabel("Email address"), "jiwoo@example.com");
         keys.press(page.getByRole(AriaRole.RADIO).first(), "ArrowDown");
-        keys.enter(button(page, "Give role"));
+        keys.enter(button(page, "Assign role"));
         assertThat(page.getByText("Done.")).isVisible();
 
         assertThat(String.join("\n", shop.console.actions))
-                .containsSubsequence(
-                        "quantity=60", "amount=225000", "restock=true", "role=SUPPORT");
+                .containsSubsequence("quantity=60", "quantity=1}", "restock=true", "role=SUPPORT");
     }
 
     @Test
@@ -294,15 +308,18 @@ class ConsoleIT {
         assertThat(page.locator("#productId option").nth(1)).isAttached();
 
         page.getByLabel("Find a wine").fill("Viña Almaviva");
+        assertThat(page.locator("#productId option")).hasCount(2);
         page.keyboard().press("Enter");
+        button(page, "Plan release").click();
 
-        assertThat(page.locator("#productId option")).hasCount(1);
+        assertThat(page.locator("#productId")).hasValue("");
         assertThat(shop.console.actions).isEmpty();
     }
 
     private static Locator menu(Page page, String name) {
         return page.locator("header nav")
-                .getByText(name, new Locator.GetByTextOptions().setExact(true));
+                .getByRole(
+                        AriaRole.LINK, new Locator.GetByRoleOptions().setName(name).setExact(true));
     }
 
     private static Locator field(Page page, String label) {
@@ -312,6 +329,47 @@ class ConsoleIT {
 
     private static Locator unfolded(Page page) {
         return page.locator("details[open] form");
+    }
+
+    @Test
+    void a_rewind_and_a_differing_clock_are_shown_until_the_rewind_is_resolved(Page page) {
+        var id = "018f0000-0000-7000-8000-0000000000bb";
+        var rewind =
+                Map.of(
+                        "id",
+                        id,
+                        "lostAfter",
+                        "2026-12-04T03:00:01Z",
+                        "noticedAt",
+                        "2026-12-04T03:00:34Z");
+        var clock = Map.of("server", "Redis", "aheadMillis", -180_000);
+        var state =
+                Map.of(
+                        "service",
+                        "order-service",
+                        "rewind",
+                        rewind,
+                        "differingClocks",
+                        List.of(clock));
+        shop.console.setResponse(
+                "/api/databases", Map.of("databases", List.of(state), "unavailable", List.of()));
+        logIn(page, address);
+        page.navigate(address + "/console/system");
+
+        assertThat(page.locator("h1")).containsText("1 database went back in time");
+        assertThat(page.getByText("Orders, entries and payments are stopped.")).isVisible();
+        assertThat(page.getByText("The clock of Redis is 3 minutes behind")).isVisible();
+
+        button(page, "Mark as repaired").first().click();
+        var dialog = page.getByRole(AriaRole.DIALOG);
+        dialog.locator("[name=reason]").fill("The audit holds");
+        dialog.locator("button.danger").click();
+
+        assertThat(page.locator("h1")).not().containsText("went back in time");
+        assertThat(shop.console.actions)
+                .containsExactly(
+                        "/api/databases/order-service/rewinds/%s/resolution {reason=The audit holds}"
+                                .formatted(id));
     }
 
     @Test
@@ -341,7 +399,7 @@ class ConsoleIT {
         assertThat(page).hasURL(Pattern.compile("q=database"));
         assertThat(page.locator("tbody tr")).hasCount(1);
 
-        button(page, "Try all again").click();
+        button(page, "Retry all").click();
         page.getByRole(AriaRole.DIALOG).locator("button.danger").click();
 
         var result = new Locator.FilterOptions().setHasText("1 done, 0 failed, of 1");
@@ -351,14 +409,14 @@ class ConsoleIT {
 
     @ParameterizedTest
     @CsvSource({
-        "CELLAR, Today Packing Pick-up Returns Stock",
-        "SUPPORT, Today Customers Packing Returns Payments Emails"
+        "CELLAR, Orders Wines, Today Orders Packing Deliveries Pick-up Returns Stock",
+        "SUPPORT, Orders Customers Selling, Today Orders Packing Returns Payments Customers Emails Sales"
     })
-    void staff_see_the_pages_of_their_role(String role, String menu, Page page) {
+    void staff_see_the_pages_of_their_role(String role, String groups, String menu, Page page) {
         shop.role = role;
         logIn(page, address);
         page.navigate(address + "/console/staff");
-        assertThat(heading(page, "There is no such page")).isVisible();
+        assertThat(heading(page, "Page not found")).isVisible();
 
         for (var name : menu.split(" ", -1)) {
             link(page, name).first().click();
@@ -367,7 +425,24 @@ class ConsoleIT {
 
         assertThat(page.getByRole(AriaRole.NAVIGATION).getByRole(AriaRole.LINK))
                 .hasText(menu.split(" ", -1));
+        assertThat(page.locator("header nav p")).hasText(groups.split(" ", -1));
         page.waitForLoadState(LoadState.NETWORKIDLE);
+    }
+
+    @Test
+    void a_phone_folds_the_menu_behind_a_button(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console");
+        assertThat(menu(page, "Pick-up")).isVisible();
+        page.setViewportSize(390, 800);
+        assertThat(menu(page, "Stock")).isHidden();
+
+        button(page, "Menu").click();
+
+        menu(page, "Stock").click();
+
+        assertThat(heading(page, "Stock").first()).isVisible();
+        assertThat(menu(page, "Stock")).isHidden();
     }
 
     @Test
@@ -375,22 +450,24 @@ class ConsoleIT {
         logIn(page, address);
         page.navigate(address + "/console/stock");
 
-        page.getByLabel("Import a file (CSV)")
+        page.getByLabel("Import a list of wines")
                 .setInputFiles(
-                        new FilePayload(
-                                "wines.csv",
-                                "text/csv",
-                                "name\n포도주".getBytes(Charset.forName("EUC-KR"))));
+                        new FilePayload("wines.csv", "text/csv", "name\n포도주".getBytes(UTF_8)));
+        page.getByLabel("Multiply the file's prices by").fill("1.3");
+        page.getByText("Show the preview").click();
 
-        assertThat(page.getByText("Would add 0 and change 1.")).isVisible();
-        assertThat(page.getByText("price: 45000 → 50000")).isVisible();
-        assertThat(shop.console.actions).containsExactly("preview");
-        page.getByRole(
-                        AriaRole.BUTTON,
-                        new Page.GetByRoleOptions().setName("Import").setExact(true))
-                .click();
-        assertThat(page.getByText("0 added, 1 changed.")).isVisible();
-        assertThat(shop.console.actions).containsExactly("preview", "name\n포도주");
+        assertThat(page.getByText("Would add 1,199 and change 1.")).isVisible();
+        assertThat(page.getByText("Price: 45,000 won → 50,000 won")).isVisible();
+        assertThat(page.getByText("“Vodka” is not allowed. Write red, white")).isVisible();
+        assertThat(shop.wineImports.files).isEmpty();
+        page.getByText("Import 1,200 wines").click();
+        assertThat(page.getByLabel("Progress of the import")).hasAttribute("value", "200");
+        assertThat(shop.wineImports.files)
+                .containsExactly(
+                        "titleRow=1&columns=name:1,price:2&priceFactor=1.3&forSale=true name\n포도주");
+        page.getByText("Stop the import").click();
+        assertThat(page.getByText("The import was stopped with 1,000 rows to go.")).isVisible();
+        assertThat(page.getByText("with the number EX-1-2020")).isVisible();
     }
 
     @Test
@@ -416,12 +493,12 @@ class ConsoleIT {
     }
 
     @Test
-    void a_photo_takes_the_place_of_the_drawn_bottle_until_it_is_removed(Page page)
+    void the_first_photo_takes_the_place_of_the_drawn_bottle_until_all_are_removed(Page page)
             throws IOException {
         logIn(page, address);
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
         var drawn = page.locator(".bottle img").boundingBox();
-        var photo = page.getByAltText("Photo of Almaviva 2020");
+        var photo = page.getByAltText("Photo of Viña Almaviva 2020").first();
         var file = page.getByLabel("Upload a photo");
         page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
 
@@ -430,6 +507,7 @@ class ConsoleIT {
         file.setInputFiles(new FilePayload("a.webp", "image/webp", WEBP));
         assertThat(photo).hasAttribute("src", Pattern.compile("/photo/1$"));
         file.setInputFiles(new FilePayload("b.png", "image/png", largePhoto()));
+        button(page, "Show it first").click();
         assertThat(photo).hasAttribute("src", Pattern.compile("/photo/2$"));
 
         assertThat(shop.photos.received)
@@ -439,8 +517,14 @@ class ConsoleIT {
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
         assertThat(photo).not().hasJSProperty("naturalWidth", 0);
         assertThat(photo.boundingBox()).usingRecursiveComparison().isEqualTo(drawn);
+        button(page, "Photo of Viña Almaviva 2020 (2)").click();
+        assertThat(page.locator(":popover-open img"))
+                .hasAttribute("src", Pattern.compile("/photo/1$"));
 
         page.navigate(address + "/console/stock/" + FakeShop.ALMAVIVA);
+        page.locator(".wine-photos li > button.push").first().click();
+        confirm(page);
+        assertThat(photo).hasAttribute("src", Pattern.compile("/photo/1$"));
         button(page, "Remove the photo").click();
         confirm(page);
         assertThat(photo).isHidden();
@@ -517,11 +601,13 @@ class ConsoleIT {
         page.navigate(address + "/console/orders/PREPARING");
 
         page.getByText("Refund", exactly()).click();
-        page.getByLabel("Bottles of Almaviva, of 2").fill("1");
+        page.getByLabel("Bottles of Viña Almaviva 2020 (out of 2)").fill("1");
         assertThat(page.getByText("The customer gets 225,000 won")).isVisible();
         button(page, "All bottles").click();
         assertThat(page.getByText("The order ends")).isVisible();
-        page.getByLabel("Bottles of Almaviva, of 2").fill("1");
+        page.getByLabel("Bottles of Viña Almaviva 2020 (out of 2)").fill("1");
+        page.getByLabel("Put the bottles back on sale").check();
+        assertThat(button(page, "Refund 225,000 won")).isVisible();
         send(page, "Refund", "Refund 225,000 won", Map.of("Reason", "broken"));
 
         assertThat(page.getByText("225,000 won: under way")).isVisible();
@@ -529,7 +615,25 @@ class ConsoleIT {
         assertThat(shop.console.actions).hasSize(1);
         assertThat(shop.console.actions.getFirst())
                 .startsWith("/api/orders/PREPARING/refunds")
-                .contains("quantity=1", "amount=225000", "reason=broken", "restock=true");
+                .contains("quantity=1", "reason=broken", "restock=true")
+                .doesNotContain("amount");
+    }
+
+    @Test
+    void a_shipped_order_is_listed_as_shipped_and_its_page_leads_with_the_money(Page page) {
+        logIn(page, address);
+        page.navigate(address + "/console/orders");
+        assertThat(page.locator("tr:has(a[href$=SHIPPING]) .badge")).hasText("shipped");
+
+        page.navigate(address + "/console/orders/" + FakeShop.UNPAID);
+
+        assertThat(page.locator("main section").first())
+                .containsText(
+                        Pattern.compile("Almaviva.*2.*250,000 won.*500,000 won.*Total450,000 won"));
+        var messages = page.locator(".technical td code");
+        assertThat(messages.first()).isHidden();
+        page.getByText("Technical history").click();
+        assertThat(messages.first()).isVisible();
     }
 
     @Test
@@ -546,7 +650,7 @@ class ConsoleIT {
         assertThat(button(page, "Remove")).hasCount(1);
         page.getByText("Invite, or change a role").click();
         page.getByText("Support", exactly()).click();
-        send(page, "", "Give role", Map.of("Email address", "jiwoo@example.com"));
+        send(page, "", "Assign role", Map.of("Email address", "jiwoo@example.com"));
 
         assertThat(page.getByText("Done.")).isVisible();
         assertThat(shop.console.actions.getLast())
@@ -558,7 +662,8 @@ class ConsoleIT {
     void a_release_is_planned_changed_run_and_closed(Page page) {
         logIn(page, address);
         page.navigate(address + "/console/events");
-        assertThat(page.locator("#productId option").first()).isAttached();
+        page.getByText("Plan a release").click();
+        page.locator("#productId").selectOption(FakeShop.ALMAVIVA);
         send(
                 page,
                 "Plan a release",
@@ -599,7 +704,7 @@ class ConsoleIT {
                 .get("before")
                 .putAll(Map.of("missing", 6, "productId", FakeShop.ALMAVIVA));
         page.navigate(address + "/console/events/before");
-        assertThat(page.getByText("6 bottles missing.")).isVisible();
+        assertThat(page.getByText("6 units missing.")).isVisible();
 
         send(
                 page,
@@ -624,7 +729,7 @@ class ConsoleIT {
         page.navigate(address + "/console/events/open");
 
         button(page, "Call off").click();
-        dialog(page).getByLabel("Your words to the customers").fill("Corked.");
+        dialog(page).getByLabel("Your message to the customers").fill("Corked.");
         confirm(page);
 
         assertThat(page.getByText("17 orders cancelled, 24 customers told.")).isVisible();
@@ -643,11 +748,11 @@ class ConsoleIT {
         assertThat(rows).containsText(new String[] {"Lee Minjun", "Park Jiho"});
         assertThat(rows.first()).containsText("Kim, 010-1234-5678, 1 Test Street");
 
-        button(page, "Let it go").first().click();
+        button(page, "Approve").first().click();
         confirm(page);
-        assertThat(rows.first()).containsText("Let go by Kim Seoyeon");
-        button(page, "Take back").click();
-        dialog(page).getByLabel("Words for the customer").fill("One for each household.");
+        assertThat(rows.first()).containsText("Approved by Kim Seoyeon");
+        button(page, "Reject").click();
+        dialog(page).getByLabel("Message to the customer").fill("One for each household.");
         confirm(page);
 
         assertThat(rows.last().locator("td").last()).hasText("cancelled");
@@ -686,7 +791,7 @@ class ConsoleIT {
                 "Start campaign",
                 Map.of(
                         "Name", "New year",
-                        "How much", "10",
+                        "How much (%)", "10",
                         "Coupons", "500",
                         "Valid until", "2099-12-31T23:59"));
         assertThat(page.getByText("Saved.")).isVisible();
@@ -695,7 +800,7 @@ class ConsoleIT {
         confirm(page);
         button(page, "Close").first().click();
         assertThat(dialog(page)).containsText("12 are left");
-        dialog(page).getByText("Also end the unused ones").click();
+        dialog(page).getByText("Also revoke the unused coupons").click();
         dialog(page).getByLabel("Reason").fill("100 % by mistake");
         confirm(page);
 
@@ -716,7 +821,7 @@ class ConsoleIT {
         page.getByText("Your order 7F50 D1A6").click();
         assertThat(page.getByText("Please pay by 14:09.")).isVisible();
         button(page, "Send again").first().click();
-        button(page, "Send there again").click();
+        button(page, "Resume sending").click();
         dialog(page).getByLabel("Reason").fill("it works again");
         confirm(page);
 

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// What search engines and messengers read, which run no scripts.
 @ShopTest
+@Tag("slow")
 class CrawlersIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -62,7 +64,7 @@ class CrawlersIT {
         assertThat(page)
                 .containsOnlyOnce("<title>")
                 .contains(
-                        "<title>알마비바 2020 – WineMall</title>",
+                        "<title>비냐 알마비바 2020 – Test &quot;Cellar&quot;</title>",
                         "<meta name=\"description\" content=\"안데스 산기슭",
                         "\"og:url\" content=\"" + address + path + "\"",
                         "\"og:image\" content=\"" + address + "/bottles/red.png\"")
@@ -86,27 +88,65 @@ class CrawlersIT {
 
         var page =
                 described(
-                        wineLikeAlmaviva(
-                                Map.of(
-                                        "nameKo",
-                                        name,
-                                        "photo",
-                                        photo,
-                                        "available",
-                                        0,
-                                        "bottleMl",
-                                        1500)));
+                        wineLikeAlmaviva(Map.of("titleKo", name, "photo", photo, "available", 0)));
 
         assertThat(page).doesNotContain("<img").contains("content=\"" + address + photo + "\"");
-        assertThat(product(page).path("name").asString()).isEqualTo(name + " 2020, 1500 ml");
+        assertThat(product(page).path("name").asString()).isEqualTo(name);
         assertThat(product(page).at("/offers/availability").asString()).endsWith("/OutOfStock");
+    }
+
+    @Test
+    void a_wine_whose_bottles_are_all_in_a_release_has_the_offer_of_that_release() {
+        var path = wineLikeAlmaviva(Map.of("available", 0));
+        shop.releases
+                .events
+                .get("open")
+                .putAll(
+                        Map.of(
+                                "productId",
+                                path.substring(path.lastIndexOf('/') + 1),
+                                "price",
+                                777_000));
+
+        var offer = product(described(path)).path("offers");
+
+        assertThat(offer.path("price").asString()).isEqualTo("777000");
+        assertThat(offer.path("availability").asString()).endsWith("/LimitedAvailability");
+    }
+
+    @Test
+    void the_preview_of_a_release_begins_with_its_date_and_its_price() {
+        shop.releases
+                .events
+                .get("before")
+                .putAll(Map.of("startsAt", "2099-12-04T05:00:00Z", "price", 777_000));
+
+        assertThat(described("/events/before"))
+                .contains("\"og:description\" content=\"12월 4일 (금) 14:00 · 777,000원 · ");
+    }
+
+    @Test
+    void the_picture_in_a_mail_is_the_present_photo_or_else_a_drawn_bottle() throws Exception {
+        var photo = "/api/products/1/photo/abc";
+
+        assertThat(pictureOf(wineLikeAlmaviva(Map.of("photo", photo)))).isEqualTo(photo);
+        assertThat(pictureOf(wineLikeAlmaviva(Map.of("type", "WHITE"))))
+                .isEqualTo("/bottles/white.png");
+        assertThat(pictureOf("/products/" + FakeShop.FAILING)).isEqualTo("/bottles/red.png");
+    }
+
+    private String pictureOf(String wine) throws Exception {
+        var answer = get(wine + "/picture", BodyHandlers.discarding());
+        assertThat(answer.statusCode()).isEqualTo(302);
+        return answer.headers().firstValue("Location").orElseThrow();
     }
 
     @Test
     void a_release_has_its_wine() {
         var page = described("/events/open");
 
-        assertThat(page).contains("<title>베가 시실리아 우니코 2011 선착순 판매 – WineMall</title>");
+        assertThat(page)
+                .contains("<title>베가 시실리아 우니코 2011 선착순 판매 – Test &quot;Cellar&quot;</title>");
         assertThat(product(page).at("/offers/availability").asString())
                 .endsWith("/LimitedAvailability");
     }
@@ -125,13 +165,16 @@ class CrawlersIT {
         var page = get("/products/" + FakeShop.FAILING, BodyHandlers.ofString());
 
         assertThat(page.statusCode()).isEqualTo(200);
-        assertThat(page.body()).contains("<title>WineMall</title>").doesNotContain("noindex");
+        assertThat(page.body())
+                .contains("<title>Test &quot;Cellar&quot;</title>")
+                .doesNotContain("noindex");
     }
 
     @Test
     void only_public_pages_are_for_search_engines() {
-        assertThat(answer("/", 200)).contains("<title>와인 – WineMall</title>", "og:description");
-        assertThat(answer("/terms", 200)).contains("<title>이용약관 – WineMall</title>");
+        assertThat(answer("/", 200))
+                .contains("<title>와인 – Test &quot;Cellar&quot;</title>", "og:description");
+        assertThat(answer("/terms", 200)).contains("<title>이용약관 – Test &quot;Cellar&quot;</title>");
         assertThat(answer("/orders", 200)).contains("noindex");
         assertThat(answer("/console", 200)).contains("noindex");
     }

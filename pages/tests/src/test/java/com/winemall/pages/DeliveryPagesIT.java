@@ -56,15 +56,15 @@ class DeliveryPagesIT {
     void the_last_address_is_filled_in_and_an_earlier_one_is_chosen_or_removed(Page page) {
         remember();
         checkOut(page);
-        assertThat(field(page, "Address")).hasValue("1 Home-ro");
+        assertThat(field(page, "Street and town")).hasValue("1 Home-ro");
         assertThat(field(page, "Note to the courier (optional)")).hasValue("Ring twice");
 
         button(page, "Remove this address from the list").click();
-        assertThat(field(page, "Address")).isEmpty();
+        assertThat(field(page, "Street and town")).isEmpty();
         assertThat(shop.deliveries.earlier).hasSize(1);
-        field(page, "Earlier addresses")
+        field(page, "Previous addresses")
                 .selectOption(new SelectOption().setLabel("Lee Jun, 2 Office-ro, 30128"));
-        assertThat(field(page, "Address")).hasValue("2 Office-ro");
+        assertThat(field(page, "Street and town")).hasValue("2 Office-ro");
         field(page, "Note to the courier (optional)").fill("Second floor");
 
         assertThat(order(page)).contains("2 Office-ro", "Lee Jun", "note=Second floor");
@@ -79,9 +79,9 @@ class DeliveryPagesIT {
         assertThat(field(page, "Country")).hasCount(0);
 
         search(page, "서울");
-        assertThat(page.getByText("Please type a road with its number")).isVisible();
+        assertThat(page.getByText("Please enter a street and number")).isVisible();
         search(page, "while it is down");
-        assertThat(page.getByText("The search does not answer")).isVisible();
+        assertThat(page.getByText("The address search is unavailable")).isVisible();
         search(page, "세종대로 110");
         page.getByText("110 Sejong-daero, Jung-gu").click();
 
@@ -95,7 +95,7 @@ class DeliveryPagesIT {
         field(page, "Name").fill("Chan");
         field(page, "Phone").fill("852");
         field(page, "Postal code").fill("04524");
-        field(page, "Address").fill("1 Queen's Road");
+        field(page, "Street and town").fill("1 Queen's Road");
 
         button(page, "Send it to another country").click();
         field(page, "Country").selectOption("HK");
@@ -110,13 +110,13 @@ class DeliveryPagesIT {
     void the_customer_changes_the_address_until_the_order_is_packed(Page page) {
         open(page, "/orders/PREPARING");
         page.getByText("Change the address").click();
-        field(page, "Address").fill("3 New-ro");
+        field(page, "Street and town").fill("3 New-ro");
         button(page, "Save the address").click();
         assertThat(page.getByText("3 New-ro, 30128")).isVisible();
 
         shop.orders.get("PREPARING").put("packedAt", "2026-01-01T00:00:00Z");
         button(page, "Save the address").click();
-        assertThat(page.getByText("This order is packed already")).isVisible();
+        assertThat(page.getByText("This order has already been packed")).isVisible();
         page.reload();
 
         assertThat(page.getByText("Your order is packed")).isVisible();
@@ -130,10 +130,34 @@ class DeliveryPagesIT {
         assertThat(link(page, "Track the parcel").last())
                 .hasAttribute("href", "https://carrier.test/6812");
 
-        button(page, "Give it back").click();
+        button(page, "Return this wine").click();
+        assertThat(page.getByText("we will refund 450,000 won")).isVisible();
         page.locator("dialog[open] button.danger").click();
 
-        assertThat(page.getByText("We are waiting for 2 bottles")).isVisible();
+        assertThat(page.getByText("You are returning 2 bottles")).isVisible();
+
+        shop.role = "SUPPORT";
+        page.navigate(address + "/console/orders/SHIPPING");
+        assertThat(page.getByText("announced")).isVisible();
+        page.getByText("Refund", new Page.GetByTextOptions().setExact(true)).click();
+        page.getByLabel("Bottles of").fill("1");
+        assertThat(page.getByText("This refund settles the return")).isVisible();
+    }
+
+    @Test
+    void a_customer_who_cancels_one_bottle_of_two_is_told_first_that_the_coupon_is_lost(Page page) {
+        shop.deliveries.atCouponMinimum.add("PREPARING");
+        open(page, "/orders/PREPARING");
+
+        button(page, "Cancel bottles").click();
+
+        assertThat(page.locator("dialog[open]")).containsText("loses its discount of 25,000 won");
+        assertThat(page.locator("dialog[open]")).containsText("We will refund 200,000 won");
+        var request =
+                page.waitForRequest(
+                        "**/cancellation",
+                        () -> page.locator("dialog[open] button.danger").click());
+        assertThat(request.postData()).contains("\"quantity\":1");
     }
 
     @Test
@@ -141,7 +165,7 @@ class DeliveryPagesIT {
         shop.orders.get("SHIPPING").put("refunded", true);
 
         open(page, "/orders/SHIPPING");
-        assertThat(heading(page, "This order is refunded")).isVisible();
+        assertThat(heading(page, "This order has been refunded")).isVisible();
         assertThat(page.locator("main"))
                 .not()
                 .containsText(Pattern.compile("on its way|to your door"));
@@ -179,7 +203,7 @@ class DeliveryPagesIT {
         assertThat(page.locator(".timeline"))
                 .containsText(
                         Pattern.compile(
-                                "takes 50,000 won off.*Pay 450,000.*You paid 450,000.*refunded 10,000.*refunded 440,000"));
+                                "saves you 50,000 won.*Pay 450,000.*You paid 450,000.*refunded 10,000.*refunded 440,000"));
     }
 
     @Test
@@ -187,9 +211,12 @@ class DeliveryPagesIT {
         shop.wines.get(FakeShop.ALMAVIVA).put("available", 1);
         open(page, "/orders/DELIVERED");
         button(page, "Order again").click();
-        assertThat(page.getByText(Pattern.compile("Not available as you ordered it: Almaviva 20")))
+        assertThat(
+                        page.getByText(
+                                Pattern.compile(
+                                        "Sold out, or not available in the same quantity: Viña Almaviva 20")))
                 .isVisible();
-        link(page, "What we have is in your basket").click();
+        link(page, "The available wines are in your basket").click();
         assertThat(button(page, "Order for 250,000 won")).isVisible();
 
         shop.wines.get(FakeShop.ALMAVIVA).put("available", 9);
@@ -220,8 +247,8 @@ class DeliveryPagesIT {
 
         page.navigate(address + "/console/orders/PREPARING");
         page.getByText("Add a parcel, or correct a number").click();
-        assertThat(field(page, "Numbers of further parcels")).hasValue("7002");
-        field(page, "Numbers of further parcels").fill("7002\n7003\n");
+        assertThat(field(page, "Numbers of additional parcels")).hasValue("7002");
+        field(page, "Numbers of additional parcels").fill("7002\n7003\n");
         button(page, "Save and email the customer").click();
         assertThat(link(page, "Track the parcel")).hasCount(3);
         assertThat(shop.refused).isEmpty();
@@ -261,7 +288,7 @@ class DeliveryPagesIT {
         page.locator("summary:text-is('Unpack')").click();
         button(page, "Mark as not packed").click();
         page.getByText("Change the address").click();
-        field(page, "Address").fill("3 New-ro");
+        field(page, "Street and town").fill("3 New-ro");
         button(page, "Save the address").click();
 
         assertThat(page.getByText("3 New-ro, 30128")).isVisible();
@@ -296,7 +323,7 @@ class DeliveryPagesIT {
 
     private void checkOut(Page page) {
         open(page, "/products/" + FakeShop.ALMAVIVA);
-        page.getByLabel("How you get it").selectOption("DELIVERY");
+        page.getByLabel("Delivery or pick-up").selectOption("DELIVERY");
     }
 
     /// @return the fulfilment that the shop has got

@@ -58,7 +58,7 @@ class DeskPagesIT {
         assertThat(page.getByText(": paused")).hasAttribute("href", "/console/events/open");
         assertThat(page.getByText(": bottles are missing"))
                 .hasAttribute("href", "/console/events/before");
-        link(page, "1 return to take back").click();
+        link(page, "1 return to receive").click();
         assertThat(heading(page, "Returns")).isVisible();
     }
 
@@ -75,16 +75,16 @@ class DeskPagesIT {
         assertThat(page.locator(".stories > li > p"))
                 .containsText(
                         new String[] {
-                            "Came too early, at 13:59:58: it opened at 14:00:00.",
-                            "Came at 14:00:03.400, when it was sold out. The last bottle had gone at 14:00:03.100.",
-                            "Got 1 bottle at 14:00:00. Not paid by",
+                            "Arrived too early, at 13:59:58: it opened at 14:00:00.",
+                            "Arrived at 14:00:03.400, when it was sold out. The last bottle had gone at 14:00:03.100.",
+                            "Got 1 unit at 14:00:00. Not paid by",
                             "Wished for 2 more: none granted.",
                             "the customer was still 3rd when the queue ended.",
                             "The customer did not take the offer in time.",
-                            "No attempt of this account is recorded.",
+                            "There is no record of an attempt from this account.",
                             "4th in the queue for it."
                         });
-        assertThat(page.getByText("3rd in the queue. An email follows")).isVisible();
+        assertThat(page.getByText("3rd in the queue. We will email the customer")).isVisible();
         assertThat(page.getByText("Too few bottles were left.")).isVisible();
         assertThat(page.getByText("Your order 7F50 D1A6")).isVisible();
     }
@@ -97,14 +97,14 @@ class DeskPagesIT {
         page.navigate(address + CUSTOMER);
 
         page.getByLabel("Find a wine").fill("Almaviva");
-        press(button(page, "Almaviva 2020"), "Enter");
-        assertThat(page.getByLabel("Almaviva 2020")).isFocused();
-        page.getByLabel("Almaviva 2020").fill("2");
+        press(button(page, "Viña Almaviva 2020"), "Enter");
+        assertThat(page.getByLabel("Viña Almaviva 2020")).isFocused();
+        page.getByLabel("Viña Almaviva 2020").fill("2");
         page.getByLabel("Kim Seoyeon has asked for this order").check();
         page.keyboard().press("Enter");
 
         assertThat(page.locator("[role=status] .notice")).containsText("Set aside until");
-        assertThat(page.getByLabel("Almaviva 2020")).isHidden();
+        assertThat(page.getByLabel("Viña Almaviva 2020")).isHidden();
         assertThat(shop.orders).hasSize(before + 1);
     }
 }

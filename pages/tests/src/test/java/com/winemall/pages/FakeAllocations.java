@@ -101,6 +101,7 @@ final class FakeAllocations {
                 .GET("/api/allocations/" + ID, _ -> json(allocation()))
                 .GET(EVENT + "/allocations", _ -> json(list))
                 .PUT(EVENT + "/allocations", this::replace)
+                .POST(EVENT + "/allocations/columns", _ -> FakeColumns.of("email", "quantity"))
                 .POST(EVENT + "/allocations/preview", FakeAllocations::preview)
                 .GET(
                         EVENT + "/allocations/suggestion",

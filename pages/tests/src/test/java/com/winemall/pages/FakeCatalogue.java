@@ -8,13 +8,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Mono;
 
-/// Adds wines to the [FakeShop], and deletes them. Those that it begins with were ordered.
+/// Adds wines to the [FakeShop], and deletes them. Those that it begins with were ordered. It also
+/// has the choices of filters and the merchant's own terms.
 final class FakeCatalogue {
 
     static final String ADDED = "018f0000-0000-7000-8000-000000000add";
@@ -25,6 +28,8 @@ final class FakeCatalogue {
     /// The bodies of new wines.
     final List<Map<String, Object>> received = new CopyOnWriteArrayList<>();
 
+    final List<Map<String, Object>> ownTerms = new CopyOnWriteArrayList<>();
+
     private final Map<String, Map<String, Object>> wines;
 
     FakeCatalogue(Map<String, Map<String, Object>> wines) {
@@ -33,6 +38,7 @@ final class FakeCatalogue {
 
     void open() {
         received.clear();
+        ownTerms.clear();
         wines.remove(ADDED);
     }
 
@@ -45,9 +51,52 @@ final class FakeCatalogue {
                                 ServerResponse.ok()
                                         .header("Content-Type", "text/csv;charset=UTF-8")
                                         .bodyValue(FILE))
+                .GET("/api/products/facets", this::choices)
+                .GET(
+                        "/api/products/terms/missing",
+                        _ ->
+                                FakeShop.json(
+                                        FakeShop.pageOf(
+                                                ownTerms.isEmpty()
+                                                        ? List.of(
+                                                                Map.<String, Object>of(
+                                                                        "kind",
+                                                                        "REGION",
+                                                                        "name",
+                                                                        "Bielersee",
+                                                                        "wines",
+                                                                        3))
+                                                        : List.of(),
+                                                0,
+                                                20)))
+                .GET(
+                        "/api/products/terms/own",
+                        _ -> FakeShop.json(FakeShop.pageOf(ownTerms, 0, 20)))
+                .PUT(
+                        "/api/products/terms/own",
+                        request -> request.bodyToMono(OBJECT).flatMap(this::save))
                 .POST("/api/products", request -> request.bodyToMono(OBJECT).flatMap(this::add))
                 .DELETE("/api/products/{id}", request -> delete(request.pathVariable("id")))
                 .build();
+    }
+
+    /// Each filter has the same choices. There are so many that the list can be searched.
+    private Mono<ServerResponse> choices(ServerRequest request) {
+        var find = request.queryParam("find").orElse("");
+        var found =
+                Stream.of(
+                                Map.of("en", "Chile", "ko", "칠레", "wines", 1200),
+                                Map.of("en", "Spain", "ko", "스페인", "wines", 7))
+                        .filter(choice -> choice.toString().contains(find))
+                        .toList();
+        return FakeShop.json(Map.of("content", found, "total", find.isEmpty() ? 30 : found.size()));
+    }
+
+    private Mono<ServerResponse> save(Map<String, Object> body) {
+        var term = new HashMap<>(body);
+        term.put("id", ADDED);
+        ownTerms.add(term);
+        return FakeShop.json(term);
     }
 
     private Mono<ServerResponse> add(Map<String, Object> body) {
@@ -55,6 +104,9 @@ final class FakeCatalogue {
         var wine = new HashMap<>(wines.get(FakeShop.ALMAVIVA));
         wine.replaceAll(body::getOrDefault);
         wine.put("id", ADDED);
+        wine.put(
+                "title",
+                "%s %s %s".formatted(wine.get("producer"), wine.get("name"), wine.get("vintage")));
         wines.put(ADDED, wine);
         return ServerResponse.status(HttpStatus.CREATED).bodyValue(wine);
     }

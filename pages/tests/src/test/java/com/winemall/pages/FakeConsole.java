@@ -71,11 +71,15 @@ final class FakeConsole {
         answers.lists().put(path, rows);
     }
 
+    void setResponse(String path, Object response) {
+        answers.responses().put(path, response);
+    }
+
     RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
                 .GET("/api/orders/{id}/refunds", request -> json(refunds(request.path())))
                 .GET("/api/**", this::get)
-                .POST("/api/products/imports", this::importWines)
+                .POST("/api/databases/{service}/rewinds/{id}/resolution", this::resolveRewind)
                 .route(request -> request.path().startsWith("/api/"), this::act)
                 .build();
     }
@@ -166,28 +170,16 @@ final class FakeConsole {
                 });
     }
 
-    private Mono<ServerResponse> importWines(ServerRequest request) {
-        return request.bodyToMono(String.class)
-                .flatMap(file -> {
-                    actions.add(request.queryParam("dryRun").isPresent() ? "preview" : file);
-                    var price = Map.of("field", "price", "from", "45000", "to", "50000");
-                    return json(
-                            Map.of(
-                                    "created",
-                                    0,
-                                    "changed",
-                                    1,
-                                    "unchanged",
-                                    0,
-                                    "rows",
-                                    List.of(
-                                            Map.of(
-                                                    "row",
-                                                    2,
-                                                    "name",
-                                                    "Talbot",
-                                                    "changes",
-                                                    List.of(price)))));
+    private Mono<ServerResponse> resolveRewind(ServerRequest request) {
+        var state =
+                Map.of("service", request.pathVariable("service"), "differingClocks", List.of());
+        return request.bodyToMono(OBJECT)
+                .flatMap(body -> {
+                    actions.add(request.path() + " " + body);
+                    setResponse(
+                            "/api/databases",
+                            Map.of("databases", List.of(state), "unavailable", List.of()));
+                    return json(state);
                 });
     }
 
@@ -216,6 +208,7 @@ final class FakeConsole {
 
         /// Read by open pages while tests and actions change them.
         Answers {
+            responses = new ConcurrentHashMap<>(responses);
             lists = new ConcurrentHashMap<>(lists);
             lists.replaceAll((_, rows) ->
                     rows.stream()

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.reactive.function.server.RouterFunction;
@@ -37,6 +38,10 @@ final class FakeDeliveries {
 
     final List<Map<String, Object>> earlier = new CopyOnWriteArrayList<>();
     final List<Map<String, Object>> withdrawals = new CopyOnWriteArrayList<>();
+
+    /// The ids of the orders that lose their coupon if they become smaller.
+    final List<String> atCouponMinimum = new CopyOnWriteArrayList<>();
+
     private final FakeShop shop;
 
     FakeDeliveries(FakeShop shop) {
@@ -54,8 +59,13 @@ final class FakeDeliveries {
                 .POST("/api/orders/{id}/packing", request -> pack(order(request), true))
                 .DELETE("/api/orders/{id}/packing", request -> pack(order(request), false))
                 .POST("/api/orders/{id}/shipment", this::ship)
+                .POST("/api/orders/{id}/delivery", request -> deliver(order(request)))
+                .GET("/api/orders/{id}/box", this::box)
+                .PUT("/api/orders/{id}/box", this::addToBox)
                 .GET("/api/orders/{id}/withdrawals", _ -> json(Map.of("withdrawals", withdrawals)))
                 .POST("/api/orders/{id}/withdrawals", this::withdraw)
+                .POST("/api/orders/{id}/quotes", this::quote)
+                .GET("/api/orders/{id}/replacements", _ -> json(List.of()))
                 .build();
     }
 
@@ -124,6 +134,7 @@ final class FakeDeliveries {
     }
 
     private static Mono<ServerResponse> pack(Map<String, Object> order, boolean isPacked) {
+        order.remove("contentsChangedAt");
         order.compute("packedAt", (_, _) -> isPacked ? Instant.now().toString() : null);
         return json(order);
     }
@@ -143,6 +154,45 @@ final class FakeDeliveries {
                 });
     }
 
+    private Mono<ServerResponse> deliver(Map<String, Object> order) {
+        return "SHIPPING".equals(order.get("status"))
+                ? json(shop.change(order, "DELIVERED", null))
+                : problem(HttpStatus.CONFLICT, "WRONG_STATUS");
+    }
+
+    private Mono<ServerResponse> box(ServerRequest request) {
+        var order = order(request);
+        var others =
+                shop.orders.values().stream()
+                        .filter(it ->
+                                !it.get("id").equals(order.get("id"))
+                                        && order.get("boxId").equals(it.get("boxId")))
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> it.get("status").equals(order.get("status"))));
+        return json(Map.of("together", others.get(true), "apart", others.get(false)));
+    }
+
+    private Mono<ServerResponse> addToBox(ServerRequest request) {
+        var order = order(request);
+        return request.bodyToMono(OBJECT)
+                .flatMap(body -> {
+                    var first = shop.orders.get(body.get("orderId"));
+                    first.put("boxId", first.get("id"));
+                    order.putAll(
+                            Map.of(
+                                    "boxId",
+                                    first.get("id"),
+                                    "fulfilment",
+                                    first.get("fulfilment"),
+                                    "deliveryCost",
+                                    0,
+                                    "total",
+                                    order.get("subtotal")));
+                    return json(order);
+                });
+    }
+
     private Mono<ServerResponse> withdraw(ServerRequest request) {
         return request.bodyToMono(OBJECT)
                 .flatMap(body -> {
@@ -157,11 +207,47 @@ final class FakeDeliveries {
                                     "Almaviva",
                                     "status",
                                     "REQUESTED",
+                                    "refundedInAdvance",
+                                    false,
+                                    "deduction",
+                                    0,
                                     "requestedAt",
                                     Instant.now().toString()));
                     withdrawals.add(withdrawal);
                     return ServerResponse.status(HttpStatus.CREATED).bodyValue(withdrawal);
                 });
+    }
+
+    private Mono<ServerResponse> quote(ServerRequest request) {
+        var order = order(request);
+        var line = FakeShop.list(order, "lines").getFirst();
+        long discount = number(order, "discount");
+        return request.bodyToMono(OBJECT)
+                .flatMap(body -> {
+                    long units = number(FakeShop.list(body, "lines").getFirst(), "quantity");
+                    long share = discount * units / number(line, "quantity");
+                    long lost =
+                            atCouponMinimum.contains(request.pathVariable("id"))
+                                    ? discount - share
+                                    : 0;
+                    long less = number(line, "unitPrice") * units - share - lost;
+                    return json(
+                            Map.of(
+                                    "refund",
+                                    less,
+                                    "total",
+                                    number(order, "total") - less,
+                                    "discountLost",
+                                    lost,
+                                    "deliveryCostAdded",
+                                    0,
+                                    "shortfall",
+                                    0));
+                });
+    }
+
+    private static long number(Map<String, Object> object, String name) {
+        return ((Number) object.get(name)).longValue();
     }
 
     private Map<String, Object> order(ServerRequest request) {

@@ -17,7 +17,7 @@ import reactor.core.publisher.Mono;
 /// The holidays, the files of tracking numbers and the mails to staff of the [FakeShop].
 final class FakeOffice {
 
-    /// The carrier and the text of each file.
+    /// The carrier, the chosen columns and the text of each file.
     final List<String> files = new CopyOnWriteArrayList<>();
 
     /// Empty if no holidays are planned.
@@ -53,6 +53,9 @@ final class FakeOffice {
                                 request.bodyToMono(OBJECT)
                                         .doOnNext(body -> recipients = body)
                                         .flatMap(FakeShop::json))
+                .POST(
+                        "/api/shipments/imports/columns",
+                        _ -> FakeColumns.of("order", "trackingNumber"))
                 .POST("/api/shipments/imports", this::importFile)
                 .build();
     }
@@ -74,9 +77,15 @@ final class FakeOffice {
                         cancelled,
                         row(4, "0000 0404", "UNKNOWN_ORDER"));
         return request.bodyToMono(String.class)
-                .doOnNext(
-                        file -> files.add(request.queryParam("carrier").orElseThrow() + " " + file))
-                .flatMap(_ -> json(Map.of("shipped", 1, "rows", rows)));
+                .doOnNext(file ->
+                        files.add(
+                                String.join(
+                                        " ",
+                                        request.queryParam("carrier").orElseThrow(),
+                                        request.queryParam("columns").orElseThrow(),
+                                        file)))
+                .flatMap(
+                        _ -> json(Map.of("shipped", 1, "rows", rows, "columnsLeftOut", List.of())));
     }
 
     private static Map<String, Object> row(int number, String order, String result) {

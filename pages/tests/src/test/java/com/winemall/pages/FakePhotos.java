@@ -1,8 +1,10 @@
 package com.winemall.pages;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.springframework.http.MediaType;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
@@ -25,24 +27,45 @@ final class FakePhotos {
 
     RouterFunction<ServerResponse> routes() {
         return RouterFunctions.route()
-                .PUT(PATH, this::replace)
-                .DELETE(PATH, this::remove)
+                .POST(PATH + "s", this::add)
+                .POST(PATH + "/{number}/first", this::putFirst)
+                .DELETE(PATH + "/{number}", this::remove)
                 .GET(PATH + "/{number}", this::photo)
                 .build();
     }
 
-    private Mono<ServerResponse> replace(ServerRequest request) {
+    private Mono<ServerResponse> add(ServerRequest request) {
         return request.bodyToMono(byte[].class)
                 .flatMap(photo -> {
                     received.add(photo);
-                    wines.get(request.pathVariable("id"))
-                            .put("photo", request.path() + "/" + received.size());
-                    return ServerResponse.noContent().build();
+                    var address =
+                            PATH.replace("{id}", request.pathVariable("id"))
+                                    + "/"
+                                    + received.size();
+                    return change(request, photos -> photos.add(address));
+                });
+    }
+
+    private Mono<ServerResponse> putFirst(ServerRequest request) {
+        var address = request.path().replace("/first", "");
+        return change(
+                request,
+                photos -> {
+                    photos.remove(address);
+                    photos.addFirst(address);
                 });
     }
 
     private Mono<ServerResponse> remove(ServerRequest request) {
-        wines.get(request.pathVariable("id")).put("photo", null);
+        return change(request, photos -> photos.remove(request.path()));
+    }
+
+    private Mono<ServerResponse> change(ServerRequest request, Consumer<List<Object>> change) {
+        var wine = wines.get(request.pathVariable("id"));
+        List<Object> photos = new ArrayList<>((List<?>) wine.get("photos"));
+        change.accept(photos);
+        wine.put("photos", photos);
+        wine.put("photo", photos.isEmpty() ? null : photos.getFirst());
         return ServerResponse.noContent().build();
     }
 

@@ -135,6 +135,7 @@ final class FakeReleases {
                 .GET("/api/events", _ -> json(pageOf(List.copyOf(events.values()), 0, 20)))
                 .GET("/api/events/{id}", this::look)
                 .DELETE("/api/events/{id}", request -> delete(request.pathVariable("id")))
+                .POST("/api/events/{id}/write-offs", request -> found(events, request))
                 .GET("/api/events/{id}/entries/me", this::mine)
                 .DELETE("/api/events/{id}/entries/me", this::leave)
                 .POST("/api/events/{id}/entries", this::enter)

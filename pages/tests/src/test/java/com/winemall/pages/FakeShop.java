@@ -54,7 +54,10 @@ final class FakeShop {
 
     static final String PASSWORD = "a long secret";
     static final String ALMAVIVA = "018f0000-0000-7000-8000-000000000001";
-    static final String SOLD_OUT = "018f0000-0000-7000-8000-000000000004";
+    static final String SOLD_OUT = "018f0000-0000-7000-8000-000000000006";
+
+    /// All its bottles are in the release `sold-out`.
+    static final String IN_A_RELEASE = "018f0000-0000-7000-8000-000000000004";
 
     /// An order that is to be paid; the others have their status as id.
     static final String UNPAID = "018f0000-0000-7000-8000-00007f50d1a6";
@@ -88,10 +91,34 @@ final class FakeShop {
 
     /// For fields that `shop/wines.json` leaves out.
     private static final Map<String, Object> WINE_DEFAULTS =
-            Map.of("bottleMl", 750, "packSize", 1, "nonVintage", false, "forSale", true);
+            Map.of(
+                    "bottleMl",
+                    750,
+                    "packSize",
+                    1,
+                    "nonVintage",
+                    false,
+                    "forSale",
+                    true,
+                    "photos",
+                    List.of(),
+                    "pairings",
+                    List.of(),
+                    "scores",
+                    List.of());
 
     private static final List<String> WINE_NULLS =
-            List.of("lwin", "sku", "priceBefore", "photo", "nameKo", "producerKo", "descriptionKo");
+            List.of(
+                    "lwin",
+                    "sku",
+                    "barcode",
+                    "priceBefore",
+                    "photo",
+                    "nameKo",
+                    "producerKo",
+                    "descriptionKo",
+                    "tastingNote",
+                    "tastingNoteKo");
 
     /// Created before the first login, because it takes seconds on a slow machine.
     private static final String KEYS = Tokens.publishedKeys();
@@ -106,8 +133,13 @@ final class FakeShop {
     final FakeReleases releases = new FakeReleases(this);
     final FakeAllocations allocations = new FakeAllocations();
     final FakeDeliveries deliveries = new FakeDeliveries(this);
+    final FakeAnnouncements announcements = new FakeAnnouncements();
     final FakeConsole console = new FakeConsole();
+    final FakeSettings settings = new FakeSettings();
     final FakeOffice office = new FakeOffice();
+    final FakeWineImports wineImports = new FakeWineImports();
+    final FakeCustomers customers = new FakeCustomers();
+    final FakeOpening opening = new FakeOpening();
     final FakePhotos photos = new FakePhotos(wines);
     final FakeCatalogue catalogue = new FakeCatalogue(wines);
     final Map<String, Map<String, Object>> orders = new ConcurrentHashMap<>();
@@ -157,6 +189,9 @@ final class FakeShop {
                         .route(routes ->
                                 routes.ws("/live-feed", feed::serve)
                                         .get(
+                                                "/shop-settings",
+                                                (_, response) -> response.status(204).send())
+                                        .get(
                                                 "/revocations",
                                                 (_, response) ->
                                                         response.sendString(Mono.just("[]")))
@@ -168,12 +203,17 @@ final class FakeShop {
     void open() {
         providers.reset();
         office.open();
+        wineImports.open();
+        customers.changes.clear();
+        opening.reset();
+        settings.open();
         role = "CUSTOMER";
         code = "";
         agency = Map.of();
         window = Map.of("provider", "PORTONE", "storeId", "store-1", "paymentId", "order1");
         refused.clear();
         allocations.open();
+        announcements.open();
         catalogue.open();
         login = Duration.ofMinutes(15);
         paymentWindow = Duration.ofMinutes(5);
@@ -201,6 +241,7 @@ final class FakeShop {
                         releases.related,
                         photos.received,
                         deliveries.earlier,
+                        deliveries.atCouponMinimum,
                         deliveries.withdrawals)
                 .forEach(Collection::clear);
         for (var wine : read("shop/wines.json")) {
@@ -271,12 +312,20 @@ final class FakeShop {
         var steps = List.of(way.split(" "));
         var line =
                 Map.<String, Object>of(
-                        "productId", ALMAVIVA,
-                        "name", "Almaviva",
-                        "unitPrice", 250_000,
-                        "quantity", 2,
-                        "amount", 500_000,
-                        "discount", 50_000);
+                        "productId",
+                        ALMAVIVA,
+                        "name",
+                        "Viña Almaviva 2020",
+                        "nameKo",
+                        "비냐 알마비바 2020",
+                        "unitPrice",
+                        250_000,
+                        "quantity",
+                        2,
+                        "amount",
+                        500_000,
+                        "discount",
+                        50_000);
         var status = steps.getLast();
         var id = status.equals("NOTPAYED") ? UNPAID : status;
         var order = order(id, List.of(line), 500_000, 50_000);
@@ -299,6 +348,7 @@ final class FakeShop {
                 .POST("/api/session/refresh", _ -> refresh())
                 .DELETE("/api/session", _ -> session(Duration.ZERO))
                 .add(providers.routes(() -> session(login)))
+                .add(customers.routes())
                 .GET("/api/users/me", _ -> json(member()))
                 .GET(
                         "/api/users/search",
@@ -317,7 +367,6 @@ final class FakeShop {
                 .POST("/api/users", _ -> ServerResponse.status(CREATED).bodyValue(member()))
                 .add(catalogue.routes())
                 .GET("/api/products", this::search)
-                .GET("/api/products/countries", _ -> json(List.of(CHILE)))
                 .GET("/api/products/terms", _ -> json(TERMS))
                 .GET("/api/products/suggestions", this::suggest)
                 .GET(
@@ -326,6 +375,7 @@ final class FakeShop {
                 .GET("/api/products/{id}", request -> found(wines, request))
                 .GET("/api/coupons", _ -> json(pageOf(coupons, 0, 20)))
                 .POST("/api/orders", this::place)
+                .GET("/api/customers/{id}/unpaid-limit", _ -> json(Map.of("shopBottlesMax", 24)))
                 .GET("/api/customers/{id}/orders", this::ownOrders)
                 .POST("/api/customers/{id}/orders", this::place)
                 .GET("/api/orders", this::ownOrders)
@@ -348,10 +398,15 @@ final class FakeShop {
                 .PUT("/api/products/{id}/restock-subscription", this::subscribe)
                 .DELETE("/api/products/{id}/restock-subscription", this::unsubscribe)
                 .add(allocations.routes())
+                .add(announcements.routes())
                 .add(releases.routes())
                 .add(FakeStores.routes())
                 .add(deliveries.routes())
                 .add(office.routes())
+                .add(wineImports.routes())
+                .add(FakeReports.routes())
+                .add(opening.routes())
+                .add(settings.routes())
                 .add(photos.routes())
                 .add(console.routes())
                 .filter(this::allowed)
@@ -432,7 +487,17 @@ final class FakeShop {
     private static final Map<String, String> CHILE = Map.of("en", "Chile", "ko", "칠레");
     private static final Map<String, String> RIESLING = Map.of("en", "Riesling", "ko", "리슬링");
     private static final Map<String, Object> TERMS =
-            Map.of("countries", List.of(CHILE), "regions", List.of(), "grapes", List.of(RIESLING));
+            Map.of(
+                    "countries",
+                    List.of(CHILE),
+                    "regions",
+                    List.of(),
+                    "grapes",
+                    List.of(RIESLING),
+                    "foods",
+                    List.of(Map.of("en", "Steak", "ko", "스테이크")),
+                    "critics",
+                    List.of());
 
     private Mono<ServerResponse> suggest(ServerRequest request) {
         var words = request.queryParam("q").orElseThrow();
@@ -455,12 +520,16 @@ final class FakeShop {
         var words = request.queryParam("q").orElse("");
         var type = request.queryParam("type").orElse("");
         var after = request.queryParam("after");
+        var country = request.queryParam("country").orElse("");
         var found =
                 wines.values().stream()
                         .skip(
                                 after.map(id -> List.copyOf(wines.keySet()).indexOf(id) + 1)
                                         .orElse(0))
-                        .filter(wine -> has(wine, words))
+                        .filter(wine -> has(wine, words) && has(wine, country))
+                        .filter(wine ->
+                                request.queryParam("forSale").stream()
+                                        .allMatch(wine.get("forSale").toString()::equals))
                         .filter(wine -> type.isEmpty() || type.equals(wine.get("type")))
                         .toList();
         int page = Integer.parseInt(request.queryParam("page").orElse("0"));
@@ -503,7 +572,9 @@ final class FakeShop {
                             "productId",
                             wine.get("id"),
                             "name",
-                            wine.get("name"),
+                            wine.get("title"),
+                            "nameKo",
+                            wine.get("titleKo"),
                             "unitPrice",
                             wine.get("price"),
                             "quantity",
@@ -834,7 +905,7 @@ final class FakeShop {
     }
 
     @SuppressWarnings("unchecked")
-    private static List<Map<String, Object>> list(Map<String, Object> object, String field) {
+    static List<Map<String, Object>> list(Map<String, Object> object, String field) {
         return (List<Map<String, Object>>) object.get(field);
     }
 

@@ -14,11 +14,18 @@ final class FakeStores {
     private static final List<Map<String, Object>> STORES =
             List.of(
                     Map.of(
-                            "id", "s1",
-                            "name", text("와인몰 광화문점", "WineMall Gwanghwamun"),
-                            "address", text("서울시 세종대로 110", "110 Sejong-daero, Seoul"),
-                            "hours", text("매일 11시-21시", "daily 11:00-21:00"),
-                            "licence", "1"));
+                            "id",
+                            "s1",
+                            "name",
+                            text("와인몰 광화문점", "WineMall Gwanghwamun"),
+                            "address",
+                            text("서울시 세종대로 110", "110 Sejong-daero, Seoul"),
+                            "hours",
+                            text("매일 11시-21시", "daily 11:00-21:00"),
+                            "licence",
+                            "1",
+                            "closed",
+                            false));
 
     private FakeStores() {}
 

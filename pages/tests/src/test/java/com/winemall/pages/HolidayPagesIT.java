@@ -55,7 +55,7 @@ class HolidayPagesIT {
         page.getByLabel("in English").fill("We are at the harvest.");
         button(page, "Close the shop").click();
         assertThat(heading(page, "The shop is closed")).isVisible();
-        assertThat(page.getByText("These releases keep their times")).isVisible();
+        assertThat(page.getByText("These releases keep their schedule")).isVisible();
         assertThat(Instant.parse(FakeShop.text(shop.office.closure, "until")))
                 .isEqualTo(last.plusDays(1).atStartOfDay(SEOUL).toInstant());
 
@@ -81,7 +81,7 @@ class HolidayPagesIT {
         StorefrontIT.logIn(page, address);
         page.navigate(address + "/console/mails");
         page.getByText("Choose who gets it").click();
-        page.getByLabel("Addresses of staff").fill("a@shop.test, b@shop.test");
+        page.getByLabel("Staff email addresses").fill("a@shop.test, b@shop.test");
 
         button(page, "Save the addresses").click();
 

@@ -20,6 +20,7 @@ import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.LoadState;
 import com.microsoft.playwright.options.Media;
 import java.io.ByteArrayInputStream;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -55,7 +56,7 @@ class PackingPagesIT {
         shop.open();
         shop.role = "CELLAR";
         shop.orders.remove("PREPARING");
-        shop.wines.get(FakeShop.ALMAVIVA).put("sku", EAN);
+        shop.wines.get(FakeShop.ALMAVIVA).put("barcode", "0" + EAN);
         var home = FakeDeliveries.address("Lee Jun", "1 Home-ro");
         paid(SENT, Map.of("type", "DELIVERY", "address", home, "note", "Ring twice"));
         paid(COLLECTED, Map.of("type", "PICKUP", "storeId", "s1"));
@@ -76,7 +77,7 @@ class PackingPagesIT {
         assertThat(sent)
                 .containsText(
                         Pattern.compile(
-                                "Kim Seoyeon.*Lee Jun.*1 Home-ro.*Ring twice.*2.*Almaviva 2020"));
+                                "Kim Seoyeon.*Lee Jun.*1 Home-ro.*Ring twice.*2.*Viña Almaviva 2020"));
         assertThat(slip(page, "FFFF FFFE")).containsText("WineMall Gwanghwamun");
 
         page.emulateMedia(
@@ -97,19 +98,50 @@ class PackingPagesIT {
     }
 
     @Test
+    void an_order_that_its_customer_adds_to_another_is_on_the_same_slip_and_the_same_bench(
+            Page page) {
+        var added = shop.orders.get(COLLECTED);
+        added.putAll(
+                Map.of(
+                        "status",
+                        "NOTPAYED",
+                        "fulfilment",
+                        shop.orders.get(SENT).get("fulfilment"),
+                        "deliveryCost",
+                        3_000,
+                        "total",
+                        ((Number) added.get("subtotal")).longValue() + 3_000,
+                        "paymentDueAt",
+                        Instant.now().plusSeconds(300).toString()));
+        open(page, "/orders/" + COLLECTED);
+
+        button(page, "Add to order 0A1B 2C3D").click();
+        assertThat(page.getByText("This order ships in the same box as: 0A1B 2C3D")).isVisible();
+
+        added.put("status", "PREPARING");
+        page.navigate(address + "/console/packing/slips");
+        assertThat(button(page, "Print the slip")).isVisible();
+        assertThat(slip(page, "FFFF FFFE"))
+                .containsText(Pattern.compile("0A1B 2C3D.*4.*Viña Almaviva 2020"));
+        page.navigate(address + "/console/packing/" + SENT);
+        assertThat(page.getByText("0 / 4")).isVisible();
+        assertThat(page.getByText("In the same box: FFFF FFFE")).isVisible();
+    }
+
+    @Test
     void bottles_are_scanned_or_ticked_and_leave_in_two_parcels(Page page) {
         open(page, "/console/packing/" + SENT);
         assertThat(page.getByLabel("Scan each bottle")).isFocused();
         page.waitForLoadState(LoadState.NETWORKIDLE);
 
         scan(page, "8800000000000");
-        assertThat(page.getByText("is not the number of a wine in this order")).isVisible();
+        assertThat(page.getByText("does not match any wine in this order")).isVisible();
         scan(page, EAN);
         assertThat(page.getByText("1 / 2")).isVisible();
         scan(page, EAN);
         assertThat(page.getByText("2 / 2")).isVisible();
         scan(page, EAN);
-        assertThat(page.getByText("One too many of Almaviva 2020")).isVisible();
+        assertThat(page.getByText("One too many of Viña Almaviva 2020")).isVisible();
         assertThat(shop.orders.get(SENT)).doesNotContainKey("packedAt");
         page.getByLabel("Cloudy Bay").check();
 
@@ -117,6 +149,7 @@ class PackingPagesIT {
         scan(page, "7001");
         assertThat(page.getByLabel("Parcel 2")).isFocused();
         scan(page, "7002");
+        assertThat(page.getByLabel("Parcel 3")).isFocused();
         page.getByLabel("Carrier").fill("CJ");
         button(page, "Ship 2 parcels").click();
         assertThat(link(page, "Track the parcel")).hasCount(2);
@@ -168,7 +201,7 @@ class PackingPagesIT {
 
         page.goBack();
 
-        assertThat(page.getByText("Order FFFF FFFE was cancelled meanwhile")).isVisible();
+        assertThat(page.getByText("Order FFFF FFFE was cancelled in the meantime")).isVisible();
     }
 
     @Test
@@ -183,12 +216,55 @@ class PackingPagesIT {
     }
 
     @Test
+    void deliveries_are_recorded_together_and_a_refused_one_does_not_stop_the_others(Page page) {
+        var home = FakeDeliveries.address("Lee Jun", "1 Home-ro");
+        paid(COLLECTED, Map.of("type", "DELIVERY", "address", home));
+        for (var id : List.of(SENT, COLLECTED)) {
+            shop.orders
+                    .get(id)
+                    .putAll(
+                            Map.of(
+                                    "status",
+                                    "SHIPPING",
+                                    "shipment",
+                                    FakeDeliveries.shipment("CJ", List.of("7001"))));
+        }
+        open(page, "/console/deliveries");
+        assertThat(page.getByLabel("has arrived")).hasCount(3);
+        page.getByLabel("Select all on this page").check();
+        shop.change(shop.orders.get(COLLECTED), "PREPARING", null);
+
+        button(page, "Mark 3 orders as delivered").click();
+
+        assertThat(page.getByText("2 orders marked as delivered.")).isVisible();
+        assertThat(page.locator("tr:has-text('FFFF FFFE') [role=alert]")).isVisible();
+        assertThat(shop.orders.get(SENT)).containsEntry("status", "DELIVERED");
+    }
+
+    @Test
+    void a_pick_up_is_listed_with_its_customer_and_its_store(Page page) {
+        open(page, "/console/packing");
+        var row = page.locator("tr:has-text('FFFF FFFE')");
+        assertThat(row).containsText(Pattern.compile("Kim Seoyeon.*Gwanghwamun"));
+
+        button(page, "Mark as ready").click();
+        assertThat(row).containsText("ready for pick-up");
+        link(page, "Pick-up").click();
+
+        assertThat(heading(page, "Waiting to be picked up")).isVisible();
+        assertThat(row).containsText(Pattern.compile("Kim Seoyeon.*Gwanghwamun"));
+    }
+
+    @Test
     void a_file_ships_its_good_rows_and_names_the_others(Page page) {
         open(page, "/console/packing");
         page.getByText("Tracking numbers from a file").click();
         page.getByLabel("File (Excel or CSV)")
                 .setInputFiles(
                         new FilePayload("cj.csv", "text/csv", "order,tracking".getBytes(UTF_8)));
+        assertThat(page.getByText("These columns are left out: Note")).isVisible();
+        page.locator(".file-import").getByLabel("Tracking number").selectOption("3");
+        assertThat(page.getByText("These columns are left out: trackingNumber")).isVisible();
         page.getByLabel("Sent with").fill("CJ");
 
         button(page, "Ship these orders").click();
@@ -199,7 +275,7 @@ class PackingPagesIT {
                         new String[] {
                             "7F50 D1A6This order was cancelled", "0000 0404There is no such order"
                         });
-        assertThat(shop.office.files).containsExactly("CJ order,tracking");
+        assertThat(shop.office.files).containsExactly("CJ order:1,trackingNumber:3 order,tracking");
     }
 
     @Test
@@ -209,7 +285,7 @@ class PackingPagesIT {
         var form = page.locator("details:has(summary:text-is('Cancel'))");
         form.locator("summary").click();
         form.getByLabel("Reason").fill("fraud?");
-        form.getByLabel("Words for the customer").fill("Please call us.");
+        form.getByLabel("Message to the customer").fill("Please call us.");
 
         button(page, "Cancel order").click();
 
@@ -234,6 +310,9 @@ class PackingPagesIT {
     private void paid(String id, Map<String, Object> fulfilment) {
         var lines =
                 List.of(
+
+                        // As an earlier version stored it: without the producer and the Korean
+                        // title.
                         line(FakeShop.ALMAVIVA, "Almaviva 2020", 2),
                         line(CLOUDY_BAY, "Cloudy Bay Sauvignon Blanc 2023, 1.5 l", 1));
         var order = shop.order(id, lines, 30_000, 0);

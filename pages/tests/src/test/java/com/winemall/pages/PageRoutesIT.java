@@ -78,7 +78,8 @@ class PageRoutesIT {
                         "email":"shop@winemall.test","businessNumber":"123-45-67890",\
                         "mailOrderNumber":"2026-Seoul-0001","country":"KR","withdrawalDays":7,\
                         "currency":"KRW","currencyDigits":0,"trial":false,\
-                        "terms":"template","privacy":"template"}\
+                        "terms":"template","privacy":"template",\
+                        "shopName":"Test \\"Cellar\\"","open":true,"zone":"Asia/Seoul"}\
                         """);
         assertThat(text(get("/", "Accept", BROWSER)))
                 .contains("data-shop=\"" + HtmlUtils.htmlEscape(seller) + "\"");

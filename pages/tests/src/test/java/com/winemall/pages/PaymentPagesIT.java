@@ -43,7 +43,11 @@ window.Stripe = () => ({
       on: (event, listener) => ((on[event] = listener), element),
       mount: (into) => { into.textContent = "Card number"; on.ready(); },
     };
-    return { create: () => element, submit: async () => ({}) };
+    const create = (_, { business }) => {
+      if (business.name !== 'Test "Cellar"') throw new Error("another name");
+      return element;
+    };
+    return { create, submit: async () => ({}) };
   },
   createPaymentMethod: async () => ({ paymentMethod: { id: "tok_ok" } }),
 });
@@ -56,7 +60,7 @@ window.Stripe = () => ({
 window.PortOne = {
   async requestPayment({ paymentId, orderName, customer, easyPay, redirectUrl }) {
     const isAccepted = /^[A-Za-z0-9]{6,32}$/.test(paymentId)
-      && /^[A-Za-z0-9 ]{1,40}$/.test(orderName)
+      && /^Test Cellar [0-9A-F]{8}$/.test(orderName)
       && /^[A-Za-z0-9]{1,20}$/.test(customer.customerId)
       && customer.fullName && customer.email && customer.phoneNumber === "01012345678"
       && easyPay.cashReceiptType === "PERSONAL" && easyPay.customerIdentifier === "01012345678";
@@ -189,8 +193,8 @@ window.PortOne = {
 
     @ParameterizedTest
     @CsvSource({
-        "402, PAYMENT_DECLINED, you get it back",
-        "503, PAYMENT_UNAVAILABLE, you never pay twice"
+        "402, PAYMENT_DECLINED, we will refund you",
+        "503, PAYMENT_UNAVAILABLE, You will not be charged twice"
     })
     void only_the_provider_can_say_that_no_money_has_moved(
             int status, String code, String words, Page page) {
@@ -225,7 +229,7 @@ window.PortOne = {
         page.navigate(order);
 
         assertThat(button(page, "Pay HUF 4,500.00")).isVisible();
-        assertThat(page.getByText("This shop is being tried out")).isVisible();
+        assertThat(page.getByText("This shop is in trial mode")).isVisible();
     }
 
     @Test
@@ -294,12 +298,13 @@ window.PortOne = {
         page.navigate(address + "/console");
 
         page.getByText("1 payment disputed, 1 refund failed").click();
-        button(page, "Paid in another way").first().click();
+        button(page, "Refunded by another method").first().click();
         page.getByLabel("How it was paid").fill("Bank transfer");
         page.keyboard().press("Enter");
         assertThat(
                         page.getByText(
-                                "paid in another way", new Page.GetByTextOptions().setExact(true)))
+                                "refunded by another method",
+                                new Page.GetByTextOptions().setExact(true)))
                 .isVisible();
         assertThat(shop.console.actions)
                 .containsExactly(

@@ -57,7 +57,7 @@ class PickupPagesIT {
         StorefrontIT.logIn(page, address);
         int before = shop.orders.size();
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-        page.getByLabel("How you get it")
+        page.getByLabel("Delivery or pick-up")
                 .selectOption(new SelectOption().setLabel("Delivery to an address"));
         page.getByLabel("Name", EXACT).fill("Kim Seoyeon");
 
@@ -65,7 +65,7 @@ class PickupPagesIT {
         assertThat(shop.orders).hasSize(before);
         page.getByLabel("Phone").fill("010-1234-5678");
         page.getByLabel("Postal code").fill("04524");
-        page.getByLabel("Address", EXACT).fill("110 Sejong-daero");
+        page.getByLabel("Street and town", EXACT).fill("110 Sejong-daero");
         order(page, "250,000 won").click();
 
         assertThat(page.getByText("110 Sejong-daero, 04524")).isVisible();
@@ -96,11 +96,10 @@ class PickupPagesIT {
         StorefrontIT.link(page, "Pick-up").click();
         page.getByLabel("The customer's code").fill("999999");
         StorefrontIT.button(page, "Find").click();
-        assertThat(page.getByText("No order is ready under this code.")).isVisible();
+        assertThat(page.getByText("No order with this code is ready for pick-up.")).isVisible();
         page.getByLabel("The customer's code").fill("012345");
         StorefrontIT.button(page, "Find").click();
-        page.getByLabel("An identity document shows that this is Kim Seoyeon, and an adult")
-                .check();
+        page.getByLabel("I have checked the ID: this is Kim Seoyeon, who is of legal age").check();
         StorefrontIT.button(page, "Mark as picked up").click();
 
         assertThat(page.getByText("Handed over. The order is complete.")).isVisible();
@@ -132,7 +131,7 @@ class PickupPagesIT {
         assertThat(page.getByLabel("Name", EXACT)).hasValue("Kim Seoyeon");
         page.getByLabel("Phone").fill("010-1234-5678");
         page.getByLabel("Postal code").fill("04524");
-        page.getByLabel("Address", EXACT).fill("110 Sejong-daero");
+        page.getByLabel("Street and town", EXACT).fill("110 Sejong-daero");
         pay.click();
         page.waitForURL(Pattern.compile("/pay/"));
 
@@ -163,7 +162,7 @@ class PickupPagesIT {
     }
 
     /// Changes what the page reads from its document.
-    private static void sellFromFrance(Route route) {
+    static void sellFromFrance(Route route) {
         var document = route.fetch();
         route.fulfill(
                 new Route.FulfillOptions()

@@ -108,6 +108,7 @@ class PossibleOrdersIT {
 
             assertRows(page, "/orders", ".lines > li", some.size());
             assertRows(page, "/console/orders", "tbody tr", some.size());
+            assertRows(page, "/console/sagas", "tbody tr", some.size());
             // An empty status lists all.
             assertRows(page, "/console/packing?status=", "tbody tr", some.size());
         }

@@ -47,7 +47,7 @@ class ProviderPagesIT {
                 .containsExactly(
                         "/api/session/providers/kakao/code {\"code\":\"c\",\"state\":\"s\"}",
                         """
-                        /api/session/sign-up {"name":"Seoyeon","email":"kim@example.com","locale":"en"}\
+                        /api/session/sign-up {"name":"Seoyeon","email":"kim@example.com","locale":"en","advertising":false}\
                         """);
     }
 

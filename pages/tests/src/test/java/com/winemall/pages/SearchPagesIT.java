@@ -4,12 +4,17 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A Korean customer searches, in a browser.
 @ShopTest
@@ -37,7 +42,7 @@ class SearchPagesIT {
         var field = page.getByRole(AriaRole.COMBOBOX, named("검색"));
 
         field.fill("리슬");
-        assertThat(suggestions(page)).hasText(new String[] {"리슬링", "켈러 리슬링 폰 데어 펠스 2022"});
+        assertThat(suggestions(page)).hasText(new String[] {"리슬링", "바인굿 켈러 리슬링 폰 데어 펠스 2022"});
         field.press("ArrowDown");
         field.press("Enter");
 
@@ -53,18 +58,57 @@ class SearchPagesIT {
         assertThat(field).hasValue("그랜지");
 
         field.fill("알마");
-        suggestions(page).getByText("알마비바 2020").click();
+        suggestions(page).getByText("비냐 알마비바 2020").click();
 
-        assertThat(page.getByRole(AriaRole.HEADING, named("알마비바 2020"))).isVisible();
+        assertThat(page.getByRole(AriaRole.HEADING, named("비냐 알마비바 2020"))).isVisible();
         assertThat(page.getByRole(AriaRole.MAIN)).containsText("칠레, 마이포 밸리, 푸엔테 알토");
         assertThat(page.getByRole(AriaRole.MAIN)).containsText("안데스 산기슭");
     }
 
     @Test
-    void the_countries_to_choose_from_are_those_of_the_shops_wines(Page page) {
+    void a_filter_shows_its_choices_with_their_numbers_and_can_be_removed(Page page) {
         page.navigate(address);
+        var filter = page.getByRole(AriaRole.BUTTON, named("국가"));
+        var choices = page.getByRole(AriaRole.GROUP, named("국가")).getByRole(AriaRole.LISTITEM);
 
-        assertThat(page.getByLabel("국가").locator("option")).hasText(new String[] {"국가 전체", "칠레"});
+        filter.click();
+        assertThat(choices).hasText(new String[] {"칠레 1,200", "스페인 7"});
+        page.getByLabel("목록에서 찾기").fill("칠");
+        assertThat(choices).hasCount(1);
+        choices.getByText("칠레").click();
+
+        assertThat(filter).hasText("국가: 칠레");
+        assertThat(filter).isFocused();
+        assertThat(page.getByRole(AriaRole.LINK, named("비냐 알마비바 2020"))).isVisible();
+        assertThat(page.getByText("와인 17종")).isHidden();
+
+        filter.click();
+        choices.getByText("전체").click();
+        assertThat(page.getByText("와인 17종")).isVisible();
+    }
+
+    @Test
+    void the_pages_of_five_thousand_wines_fit_a_phone(Page page) {
+        var wine = shop.wines.get(FakeShop.ALMAVIVA);
+        var found =
+                Map.of(
+                        "content",
+                        List.of(wine),
+                        "page",
+                        Map.of("number", 99, "size", 24, "totalElements", 5000, "totalPages", 209));
+        page.route(
+                Pattern.compile("/api/products\\?"),
+                route ->
+                        route.fulfill(
+                                new Route.FulfillOptions()
+                                        .setBody(JsonMapper.shared().writeValueAsString(found))));
+        page.setViewportSize(320, 640);
+
+        page.navigate(address + "/?page=99");
+
+        assertThat(page.getByRole(AriaRole.NAVIGATION, named("페이지")).getByRole(AriaRole.LINK))
+                .hasText(new String[] {"1", "99", "101", "209", "다음"});
+        assertThat(page.locator("html")).hasJSProperty("scrollWidth", 320);
     }
 
     @Test
@@ -79,7 +123,7 @@ class SearchPagesIT {
         field.press("Enter");
 
         assertThat(page.getByText("와인 1종")).isInViewport();
-        assertThat(page.getByRole(AriaRole.LINK, named("알마비바 2020"))).isInViewport();
+        assertThat(page.getByRole(AriaRole.LINK, named("비냐 알마비바 2020"))).isInViewport();
 
         field.clear();
 

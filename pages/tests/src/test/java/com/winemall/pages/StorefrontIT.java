@@ -11,7 +11,6 @@ import com.microsoft.playwright.WebSocketRoute;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
-import com.microsoft.playwright.options.RequestOptions;
 import com.microsoft.playwright.options.SameSiteAttribute;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +37,7 @@ class StorefrontIT {
                     "/",
                     "/products/" + FakeShop.ALMAVIVA,
                     "/products/" + FakeShop.SOLD_OUT,
+                    "/products/" + FakeShop.IN_A_RELEASE,
                     "/basket",
                     "/events",
                     "/events/before",
@@ -60,6 +60,7 @@ class StorefrontIT {
                     "/join",
                     "/forgot",
                     "/confirm?token=x",
+                    "/claim?token=x",
                     "/staff-invitation?token=x",
                     "/adult-check",
                     "/no/such/page");
@@ -103,7 +104,7 @@ class StorefrontIT {
         page.navigate(address);
         page.getByLabel("Search").focus();
         page.keyboard().type("almaviva");
-        press(link(page, "Almaviva 2020"), "Enter");
+        press(link(page, "Viña Almaviva 2020"), "Enter");
         press(button(page, "One more"), "Enter");
         press(button(page, "Order for 500,000 won"), "Enter");
 
@@ -120,7 +121,7 @@ class StorefrontIT {
         page.keyboard().type("010-1234-5678");
         page.keyboard().press("Enter");
 
-        assertThat(heading(page, "Paid. The shop is getting your wine ready")).isVisible();
+        assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
         assertThat(page.getByText("You paid 450,000 won.")).isVisible();
         assertThat(page.getByText("Basket")).isHidden();
     }
@@ -154,11 +155,11 @@ class StorefrontIT {
     void a_reload_while_paying_pays_once(Page page) {
         logIn(page);
         page.navigate(address + "/orders/" + FakeShop.UNPAID + "?paymentKey=tok_slow");
-        assertThat(heading(page, "Taking your payment")).isVisible();
+        assertThat(heading(page, "Processing your payment")).isVisible();
 
         page.reload();
 
-        assertThat(heading(page, "Paid. The shop is getting your wine ready")).isVisible();
+        assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
         assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
         assertThat(page.getByText("You paid 450,000 won.")).hasCount(1);
     }
@@ -182,7 +183,7 @@ class StorefrontIT {
         page.navigate(
                 address + "/orders/" + FakeShop.UNPAID + "?paymentKey=pay_reported&amount=450000");
 
-        assertThat(heading(page, "Paid. The shop is getting your wine ready")).isVisible();
+        assertThat(heading(page, "Paid. We are preparing your order")).isVisible();
         assertThat(page).hasURL(address + "/orders/" + FakeShop.UNPAID);
         assertThat(page.getByRole(AriaRole.ALERT)).isHidden();
     }
@@ -237,27 +238,6 @@ class StorefrontIT {
 
         assertThat(page.getByText("You have 30 hours left."))
                 .containsText(Pattern.compile("Pay by \\w+day,? \\d+ \\w+ \\d\\d:\\d\\d"));
-    }
-
-    @Test
-    void a_wine_whose_bottles_are_in_a_release_leads_there(Page page) {
-        var wine = shop.wines.get(FakeShop.ALMAVIVA);
-        wine.put("available", 0);
-        shop.releases.events.clear();
-        shop.releases.add("soon", wine, Duration.ofDays(1));
-        // For pages, the gateway keeps the list of an earlier test for a second.
-        var asPage = RequestOptions.create().setHeader("Sec-Fetch-Site", "same-origin");
-        await().pollInSameThread()
-                .until(() ->
-                        page.request()
-                                .get(address + "/api/events", asPage)
-                                .text()
-                                .contains("soon"));
-
-        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
-
-        assertThat(page.getByText("We sell this wine in a release").getByRole(AriaRole.LINK))
-                .hasAttribute("href", "/events/soon");
     }
 
     @Test
@@ -381,12 +361,12 @@ class StorefrontIT {
         button(page, "Order one bottle").click();
 
         page.getByText("Would you like more bottles?").click();
-        page.getByLabel("Bottles more").fill("3");
-        button(page, "Send the wish").click();
+        page.getByLabel("Extra bottles").fill("3");
+        button(page, "Send request").click();
 
-        assertThat(page.getByText("You would like 3 bottles more.")).isVisible();
+        assertThat(page.getByText("You have asked for 3 more.")).isVisible();
         assertThat(shop.releases.wishes).containsEntry("open", 3);
-        button(page, "Take the wish back").click();
+        button(page, "Withdraw request").click();
         assertThat(page.getByText("Would you like more bottles?")).isVisible();
     }
 
@@ -424,7 +404,7 @@ class StorefrontIT {
     void the_position_in_the_queue_is_updated(Page page) {
         logIn(page);
         page.navigate(address + "/events/sold-out");
-        button(page, "Join the line as 31st").click();
+        button(page, "Join the queue in 31st place").click();
         assertThat(page.getByText("7th")).isVisible();
 
         await().until(() -> shop.isListenedTo());
@@ -437,7 +417,7 @@ class StorefrontIT {
     void a_page_that_was_offline_shows_the_present_position(Page page) {
         logIn(page);
         page.navigate(address + "/events/sold-out");
-        button(page, "Join the line as 31st").click();
+        button(page, "Join the queue in 31st place").click();
         assertThat(page.getByText("7th")).isVisible();
         page.context().setOffline(true);
         shop.releases.entries.put("sold-out", Map.of("outcome", "WAITING", "position", 2));
@@ -451,16 +431,40 @@ class StorefrontIT {
     void a_customer_can_leave_the_queue(Page page) {
         logIn(page);
         page.navigate(address + "/events/sold-out");
-        button(page, "Join the line as 31st").click();
+        button(page, "Join the queue in 31st place").click();
 
-        button(page, "Leave the line").click();
-        button(page, "Stay in line").click();
+        button(page, "Leave the queue").click();
+        button(page, "Stay in the queue").click();
         assertThat(page.getByText("7th")).isVisible();
-        button(page, "Leave the line").click();
-        button(page, "Leave the line").last().click();
+        button(page, "Leave the queue").click();
+        button(page, "Leave the queue").last().click();
 
-        assertThat(button(page, "Join the line as 31st")).isVisible();
+        assertThat(button(page, "Join the queue in 31st place")).isVisible();
         assertThat(shop.releases.entries).doesNotContainKey("sold-out");
+    }
+
+    @Test
+    void the_basket_takes_a_coupons_code_and_has_the_notice_for_minors(Page page) {
+        logIn(page);
+        page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
+        button(page, "Add to basket").click();
+        var minors = page.getByText("If you are legally a minor");
+        assertThat(minors).isHidden();
+        link(page, "Go to basket").click();
+        assertThat(minors).isVisible();
+
+        page.getByLabel("Coupon code").fill("AAAA-AAAA-AAAA-AAAA");
+        button(page, "Apply").click();
+        assertThat(page.getByText("We could not find this code")).isVisible();
+        page.getByLabel("Coupon code").fill("7k2m 9qxd4hta-pw63");
+        button(page, "Apply").click();
+        assertThat(page.getByText("for orders of 300,000 won or more")).isVisible();
+        button(page, "One more").click();
+        assertThat(page.getByText("The coupon has been applied.")).isVisible();
+        button(page, "Order for 450,000 won").click();
+
+        page.waitForURL(Pattern.compile("/orders/"));
+        assertThat(minors).isVisible();
     }
 
     @Test
@@ -468,10 +472,10 @@ class StorefrontIT {
         logIn(page);
         page.navigate(address + "/coupons");
         button(page, "Get this coupon").click();
-        assertThat(page.getByText("42nd in line")).isVisible();
+        assertThat(page.getByText("42nd in the queue")).isVisible();
 
-        button(page, "Leave the line").click();
-        button(page, "Leave the line").last().click();
+        button(page, "Leave the queue").click();
+        button(page, "Leave the queue").last().click();
 
         assertThat(button(page, "Get this coupon")).isVisible();
         assertThat(shop.claims).isEmpty();
@@ -484,27 +488,28 @@ class StorefrontIT {
 
         page.getByLabel("Receipt").fill(receipt);
         button(page, "Check").click();
-        assertThat(page.getByText("Correct. You came 17th, and no one overtook you.")).isVisible();
+        assertThat(page.getByText("Correct. You came 17th, and no one jumped the queue."))
+                .isVisible();
 
         page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 16));
         button(page, "Check").click();
-        assertThat(page.getByText("The list does not have your place")).isVisible();
+        assertThat(page.getByText("Your place in the list does not match")).isVisible();
 
         page.getByLabel("Receipt").fill(receipt);
         button(page, "Check").click();
         assertThat(page.getByText("Correct.")).isVisible();
         page.getByLabel("Receipt").fill(FakeReleases.receipt("closed", 17, 2));
         button(page, "Check").click();
-        assertThat(page.getByText("The list does not have your place")).isVisible();
+        assertThat(page.getByText("Your place in the list does not match")).isVisible();
 
         page.evaluate("localStorage.setItem('lottery:closed', 'what this browser saw earlier')");
         page.getByLabel("Receipt").fill(receipt);
         button(page, "Check").click();
-        assertThat(page.getByText("The draw used another secret")).isVisible();
+        assertThat(page.getByText("The draw used a different secret")).isVisible();
 
         page.getByLabel("Receipt").fill(receipt.replace(".ey", ".fy"));
         button(page, "Check").click();
-        assertThat(page.getByText("This is no receipt that we signed.")).isVisible();
+        assertThat(page.getByText("We did not sign this receipt.")).isVisible();
     }
 
     @Test
@@ -544,7 +549,7 @@ class StorefrontIT {
         page.navigate(address + "/account");
         page.getByText("Your data").click();
 
-        var file = page.waitForDownload(() -> button(page, "Save the file").click());
+        var file = page.waitForDownload(() -> button(page, "Download my data").click());
 
         assertThat(Files.readString(file.path()))
                 .contains("seoyeon@example.com", "\"timeline\"", "\"coupons\"", "Thank you");
@@ -558,7 +563,7 @@ class StorefrontIT {
 
         button(page, "Sign in").click();
 
-        assertThat(heading(page, "There is no such page")).isVisible();
+        assertThat(heading(page, "Page not found")).isVisible();
         assertThat(page).hasURL(address + "//evil.test");
     }
 
@@ -575,11 +580,11 @@ class StorefrontIT {
     @Test
     void names_are_never_interpreted_as_html(Page page) {
         var name = "<img src=x onerror=alert(1)><script>alert(2)</script>";
-        shop.wines.get(FakeShop.ALMAVIVA).put("name", name);
+        shop.wines.get(FakeShop.ALMAVIVA).put("title", name);
 
         page.navigate(address + "/products/" + FakeShop.ALMAVIVA);
 
-        assertThat(heading(page, name + " 2020")).isVisible();
+        assertThat(heading(page, name)).isVisible();
     }
 
     @Test
@@ -601,7 +606,7 @@ class StorefrontIT {
 
         assertThat(page.getByText("This wine is not for sale at the moment.")).isVisible();
         assertThat(button(page, "Add to basket")).isHidden();
-        assertThat(button(page, "Join the line")).isHidden();
+        assertThat(button(page, "Join the queue")).isHidden();
     }
 
     @Test
@@ -609,13 +614,13 @@ class StorefrontIT {
         page.navigate(address);
         assertThat(heading(page, "17 wines")).isVisible();
         page.context().setOffline(true);
-        link(page, "Tignanello 2020").click();
-        assertThat(heading(page, "We cannot be reached right now")).isVisible();
+        link(page, "Marchesi Antinori Tignanello 2020").click();
+        assertThat(heading(page, "The shop is unavailable right now")).isVisible();
 
         page.context().setOffline(false);
 
-        assertThat(heading(page, "Tignanello 2020")).isVisible();
-        assertThat(page.getByText("No connection to the shop.")).isHidden();
+        assertThat(heading(page, "Marchesi Antinori Tignanello 2020")).isVisible();
+        assertThat(page.getByText("We have lost the connection to the shop.")).isHidden();
     }
 
     @Test
@@ -625,7 +630,7 @@ class StorefrontIT {
 
         page.context().setOffline(true);
         link(page, "Sign in").click();
-        assertThat(heading(page, "We cannot be reached right now")).isVisible();
+        assertThat(heading(page, "The shop is unavailable right now")).isVisible();
         page.context().setOffline(false);
 
         assertThat(heading(page, "Sign in")).isVisible();
@@ -637,8 +642,8 @@ class StorefrontIT {
         page.getByLabel("Search").fill("riesling");
         assertThat(page).hasURL(Pattern.compile("q=riesling"));
         assertThat(heading(page, "1 wine")).isVisible();
-        link(page, "Riesling von der Fels 2022").click();
-        assertThat(heading(page, "Riesling von der Fels 2022")).isFocused();
+        link(page, "Weingut Keller Riesling von der Fels 2022").click();
+        assertThat(heading(page, "Weingut Keller Riesling von der Fels 2022")).isFocused();
 
         page.goBack();
 

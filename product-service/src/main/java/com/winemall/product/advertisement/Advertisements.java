@@ -78,7 +78,12 @@ class Advertisements implements StockWatcher, DueRows {
             outbox.add(
                     ProductEvents.outgoing(
                             new AdSuspensionRequested(
-                                    ad.productId(), version, ad.name(), ad.adManagerEmail(), now)));
+                                    ad.productId(),
+                                    version,
+                                    ad.name(),
+                                    ad.adManagerEmail(),
+                                    now,
+                                    ad.nameKo())));
         }
     }
 
@@ -120,7 +125,8 @@ class Advertisements implements StockWatcher, DueRows {
                                     version,
                                     ad.name(),
                                     ad.adManagerEmail(),
-                                    clock.instant())));
+                                    clock.instant(),
+                                    ad.nameKo())));
         }
     }
 
@@ -146,7 +152,7 @@ class Advertisements implements StockWatcher, DueRows {
                             where id = any(:products::uuid[]) and advertised
                             on conflict (product_id) do nothing
                             returning product_id)
-                        select p.id as product_id, p.title as name, p.ad_manager_email
+                        select p.id as product_id, p.title as name, p.title_ko as name_ko, p.ad_manager_email
                         from suspended
                         join product p on p.id = suspended.product_id
                         """)
@@ -197,8 +203,8 @@ class Advertisements implements StockWatcher, DueRows {
                             where a.product_id = :product
                               and a.back_since <= :since
                               and p.id = a.product_id
-                            returning p.id, p.title as name, p.ad_manager_email, p.advertised)
-                        select id as product_id, name, ad_manager_email
+                            returning p.id, p.title as name, p.title_ko as name_ko, p.ad_manager_email, p.advertised)
+                        select id as product_id, name, name_ko, ad_manager_email
                         from ended
                         where advertised
                         """)
@@ -208,7 +214,8 @@ class Advertisements implements StockWatcher, DueRows {
                 .optional();
     }
 
-    record Advertised(ProductId productId, String name, @Nullable String adManagerEmail) {}
+    record Advertised(
+            ProductId productId, String name, String nameKo, @Nullable String adManagerEmail) {}
 
     /// @param backForGood how long a product has to stay available before it is advertised again. A
     ///   hold that expires and is taken anew makes it available only briefly

@@ -1,12 +1,36 @@
 package com.winemall.product.audit;
 
+import com.winemall.contracts.OrderId;
+import com.winemall.product.stock.OpenOrders;
+import com.winemall.starter.audit.AuditChanges;
 import com.winemall.starter.audit.AuditFacts;
+import com.winemall.starter.audit.CopyRepair;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /// The facts that the audit of the whole shop compares with orders and sales.
 @Configuration(proxyBeanMethods = false)
 class StockFacts {
+
+    /// The orders whose holds have changed, the products whose stock has, and the sales that have
+    /// units or whose units have changed.
+    @Bean
+    AuditChanges changes() {
+        return new AuditChanges(
+                """
+                select unnest(array[order_id, product_id, event_id])
+                from stock_hold
+                where updated_at >= :since
+                union all
+                select product_id from stock_movement where at >= :since
+                union all
+                select unnest(array[event_id, product_id])
+                from stock_allotment
+                where state = 'OPEN' or updated_at >= :since
+                union all
+                select unnest(array[event_id, product_id]) from stock_earmark
+                """);
+    }
 
     /// Orders that have units held or wait for them. The state is MIXED if the lines of an order
     /// differ, which is an error.
@@ -21,6 +45,7 @@ class StockFacts {
                        max(updated_at) as since
                 from stock_hold
                 where order_id > :after
+                  and (:all or order_id = any(:ids::uuid[]))
                   and (state in ('WAITING', 'COMMITTED')
                        or state = 'HELD' and expires_at > clock_timestamp())
                 group by order_id
@@ -42,6 +67,7 @@ class StockFacts {
                       where state = 'OPEN') a
                 full join stock_earmark e using (event_id)
                 where event_id > :after
+                  and (:all or event_id = any(:ids::uuid[]))
                 order by event_id
                 limit :limit
                 """);
@@ -72,8 +98,58 @@ class StockFacts {
                     from stock_hold
                     where event_id = a.event_id) drawn
                 where a.event_id > :after and a.state in ('OPEN', 'RETURNED')
+                  and (:all or a.event_id = any(:ids::uuid[]))
                 order by a.event_id
                 limit :limit
                 """);
+    }
+
+    /// Whether each paid order is known to have left the shop.
+    @Bean
+    AuditFacts knownShipments() {
+        return new AuditFacts(
+                "shipments",
+                """
+                select order_id as id,
+                       array[case when bool_and(sent) then 'SENT' else 'IN_SHOP' end] as items
+                from stock_hold
+                where order_id > :after and (:all or order_id = any(:ids::uuid[])) and state = 'COMMITTED'
+                group by order_id
+                order by order_id
+                limit :limit
+                """);
+    }
+
+    @Bean
+    CopyRepair correctShipment(OpenOrders orders) {
+        return new CopyRepair(
+                "shipment",
+                gap ->
+                        orders.replace(
+                                new OpenOrders.Progress(
+                                        new OrderId(gap.id()),
+                                        gap.originalVersion(),
+                                        gap.missing().contains("SENT"))));
+    }
+
+    /// The pack sizes that were announced to order-service.
+    @Bean
+    AuditFacts announcedPackSizes() {
+        return new AuditFacts(
+                "pack-sizes",
+                """
+                select id, pack_size_version as version, updated_at as since,
+                       array['PACK_SIZE ' || announced_pack_size] as items
+                from product
+                where id > :after and (:all or id = any(:ids::uuid[])) and pack_size_version > 0
+                order by id
+                limit :limit
+                """);
+    }
+
+    @Bean
+    AuditChanges changedPackSizes() {
+        return new AuditChanges(
+                "select id from product where pack_size_version > 0 and updated_at >= :since");
     }
 }

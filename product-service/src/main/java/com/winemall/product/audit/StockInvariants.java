@@ -17,6 +17,7 @@ class StockInvariants {
                        || coalesce(sum(m.quantity), 0)
                 from stock s
                 left join stock_movement m on m.product_id = s.product_id
+                where (:all or s.product_id = any(:ids::uuid[]))
                 group by s.product_id
                 having s.on_hand <> coalesce(sum(m.quantity), 0)
                 """);
@@ -40,13 +41,15 @@ class StockInvariants {
                            union all
                            select product_id, units
                            from stock_earmark) h on h.product_id = s.product_id
+                where (:all or s.product_id = any(:ids::uuid[]))
                 group by s.product_id
                 having s.held <> coalesce(sum(h.units), 0)
                 """);
     }
 
     /// Units that orders give back after the end of a sale no longer count as the sale's, so a
-    /// returned allotment may add up to less than its quantity.
+    /// returned allotment may add up to less than its quantity. An open one may lack the units that
+    /// paid orders have given back, because earlier versions put those into the stock.
     @Bean
     Invariant anEventSellsWhatItWasAllotted() {
         return new Invariant(
@@ -54,17 +57,38 @@ class StockInvariants {
                 """
                 select a.event_id || ' (' || a.state || '): allotted ' || a.quantity
                        || ', left or returned ' || a.rest || ', with orders '
-                       || coalesce(sum(h.quantity), 0)
+                       || with_orders
                 from stock_allotment a
-                left join stock_hold h on h.event_id = a.event_id
-                                      and h.product_id = a.product_id
-                                      and h.state in ('HELD', 'COMMITTED')
+                cross join lateral (
+                    select coalesce(sum(case state when 'RETURNED' then written_off
+                                                   else quantity - given_back end), 0)
+                               as with_orders,
+                           coalesce(sum(given_back) filter (where state = 'COMMITTED'), 0)
+                               as given_back
+                    from stock_hold
+                    where event_id = a.event_id and product_id = a.product_id
+                      and state in ('HELD', 'COMMITTED', 'RETURNED')) as h
                 where a.state in ('OPEN', 'RETURNED')
-                group by a.event_id, a.command_id
-                having case a.state
-                           when 'OPEN' then a.rest + coalesce(sum(h.quantity), 0) <> a.quantity
-                           else a.rest + coalesce(sum(h.quantity), 0) > a.quantity
-                       end
+                  and (:all or a.event_id = any(:ids::uuid[]))
+                  and (a.rest + with_orders > a.quantity
+                       or a.state = 'OPEN' and a.rest + with_orders + h.given_back < a.quantity)
+                """);
+    }
+
+    @Bean
+    Invariant whatASaleHasWrittenOffIsInTheLedger() {
+        return new Invariant(
+                "stock: what a sale has written off is in the ledger",
+                """
+                select a.event_id || ': written off ' || a.written_off || ', ledger ' || ledger.units
+                from stock_allotment a
+                cross join lateral (
+                    select coalesce(-sum(m.quantity), 0) as units
+                    from stock_movement m
+                    where m.product_id = a.product_id and m.kind = 'CORRECTED'
+                      and starts_with(m.reference, a.event_id || '/')) ledger
+                where a.written_off > 0 and a.written_off <> ledger.units
+                  and (:all or a.event_id = any(:ids::uuid[]))
                 """);
     }
 
@@ -76,6 +100,7 @@ class StockInvariants {
                 select h.order_id || ' of event ' || h.event_id || ': ' || h.state
                 from stock_hold h
                 where h.event_id is not null
+                  and (:all or h.event_id = any(:ids::uuid[]))
                   and h.state in ('HELD', 'COMMITTED')
                   and not exists (select 1
                                   from stock_allotment a
@@ -119,6 +144,7 @@ class StockInvariants {
                 """
                 select product_id || ': balance ' || sum(quantity)
                 from stock_movement
+                where (:all or product_id = any(:ids::uuid[]))
                 group by product_id
                 having sum(quantity) < 0
                 """);
@@ -139,6 +165,7 @@ class StockInvariants {
                                         else written_off end
                       from stock_hold
                       where state in ('COMMITTED', 'RETURNED')) books
+                where (:all or product_id = any(:ids::uuid[]))
                 group by product_id
                 having sum(sold) <> sum(committed)
                 """);
@@ -153,6 +180,7 @@ class StockInvariants {
                        || ' queued'
                 from stock s
                 left join stock_hold h on h.product_id = s.product_id and h.state = 'WAITING'
+                where (:all or s.product_id = any(:ids::uuid[]))
                 group by s.product_id
                 having s.waiting <> count(h.order_id)
                 """);

@@ -3,6 +3,7 @@ package com.winemall.product.catalogue;
 import com.winemall.starter.web.InvalidField;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The vintage and the packaging of a wine, which distinguish products of the same name.
@@ -54,6 +55,24 @@ record Bottling(
         return wrong;
     }
 
+    /// Returns the fields in which the other bottling is another wine. Entering a year that was
+    /// missing only describes the same bottles better.
+    List<String> differencesTo(Bottling other) {
+        List<String> fields = new ArrayList<>();
+        boolean isYearKnown = vintage != null || nonVintage;
+        if (isYearKnown
+                && (!Objects.equals(vintage, other.vintage) || nonVintage != other.nonVintage)) {
+            fields.add("vintage");
+        }
+        if (bottleMl != other.bottleMl) {
+            fields.add("bottleMl");
+        }
+        if (packSize != other.packSize) {
+            fields.add("packSize");
+        }
+        return fields;
+    }
+
     private static int digits(String lwin, int from, int until) {
         return Integer.parseInt(lwin, from, until, 10);
     }
@@ -61,9 +80,11 @@ record Bottling(
     /// What customers call a bottle of this size.
     static List<String> sizeNames(int bottleMl) {
         return switch (bottleMl) {
+            case 187, 200 -> List.of("piccolo", "피콜로");
             case 375 -> List.of("half bottle", "하프 보틀");
             case 1500 -> List.of("magnum", "매그넘");
-            case 3000 -> List.of("double magnum", "더블 매그넘");
+            case 3000 -> List.of("double magnum", "더블 매그넘", "jeroboam", "제로보암");
+            case 6000 -> List.of("imperial", "임페리얼", "methuselah");
             default -> List.of();
         };
     }

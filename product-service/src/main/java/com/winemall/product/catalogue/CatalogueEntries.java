@@ -1,7 +1,8 @@
 package com.winemall.product.catalogue;
 
 import jakarta.persistence.LockModeType;
-import java.util.Optional;
+import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.repository.Repository;
@@ -10,9 +11,9 @@ import org.springframework.data.repository.Repository;
 /// texts and former prices up to date.
 public interface CatalogueEntries extends Repository<CatalogueEntry, UUID> {
 
-    /// Locks the row until the transaction ends. Orders do not wait for this lock.
+    /// Locks the rows until the transaction ends. Orders do not wait for this lock.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
-    Optional<CatalogueEntry> findLockedById(UUID id);
+    List<CatalogueEntry> findLockedByIdInOrderById(Collection<UUID> ids);
 
-    CatalogueEntry saveAndFlush(CatalogueEntry entry);
+    <S extends CatalogueEntry> List<S> saveAllAndFlush(Iterable<S> entries);
 }

@@ -12,8 +12,11 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
 /// What the merchant has entered about a product. The columns for searching and sorting belong to
@@ -39,6 +42,7 @@ public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
     private int packSize;
     private @Nullable String lwin;
     private BigDecimal abv;
+    private boolean abvUnknown;
     private long price;
     private @Nullable Integer reorderPoint;
     private @Nullable Integer reorderQuantity;
@@ -50,6 +54,14 @@ public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
     private @Nullable String producerKo;
     private @Nullable String descriptionKo;
     private @Nullable String sku;
+    private @Nullable String barcode;
+    private @Nullable String tastingNote;
+    private @Nullable String tastingNoteKo;
+    private String[] pairings;
+
+    @JdbcTypeCode(SqlTypes.JSON)
+    private String scores;
+
     private Instant createdAt;
     private Instant updatedAt;
 
@@ -67,14 +79,16 @@ public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
         this.producer = product.producer();
         this.type = product.type();
         this.country = product.country();
-        this.region = product.region();
-        this.grapes = product.grapes().toArray(String[]::new);
+        this.region = requireNonNullElse(product.region(), "").strip();
+        this.grapes =
+                product.grapes() == null ? new String[0] : product.grapes().toArray(String[]::new);
         this.vintage = bottling.vintage();
         this.nonVintage = bottling.nonVintage();
         this.bottleMl = bottling.bottleMl();
         this.packSize = bottling.packSize();
         this.lwin = bottling.lwin();
-        this.abv = product.abv();
+        this.abv = requireNonNullElse(product.abv(), BigDecimal.ZERO);
+        this.abvUnknown = product.abv() == null;
         this.price = product.price();
         this.reorderPoint = product.reorderPoint();
         this.reorderQuantity = product.reorderQuantity();
@@ -86,6 +100,14 @@ public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
         this.producerKo = product.producerKo();
         this.descriptionKo = product.descriptionKo();
         this.sku = product.sku();
+        this.barcode = product.barcode();
+        this.tastingNote = product.tastingNote();
+        this.tastingNoteKo = product.tastingNoteKo();
+        this.pairings =
+                product.pairings() == null
+                        ? new String[0]
+                        : product.pairings().toArray(String[]::new);
+        this.scores = Scores.json(requireNonNullElse(product.scores(), List.of()));
         this.createdAt = now;
         this.updatedAt = now;
     }
@@ -93,6 +115,10 @@ public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
     @Override
     public UUID getId() {
         return id;
+    }
+
+    Bottling bottling() {
+        return new Bottling(vintage, nonVintage && vintage == null, bottleMl, packSize, lwin);
     }
 
     long price() {
@@ -109,13 +135,16 @@ public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
         producer = requireNonNullElse(change.producer(), producer);
         type = requireNonNullElse(change.type(), type);
         country = requireNonNullElse(change.country(), country);
-        region = requireNonNullElse(change.region(), region);
+        region = requireNonNullElse(patched(change.region(), region), "").strip();
         grapes = change.grapes() == null ? grapes : change.grapes().toArray(String[]::new);
         applyVintage(change);
         bottleMl = requireNonNullElse(change.bottleMl(), bottleMl);
         packSize = requireNonNullElse(change.packSize(), packSize);
         lwin = patched(change.lwin(), lwin);
-        abv = requireNonNullElse(change.abv(), abv);
+        if (change.abv() != null) {
+            abv = change.abv().orElse(BigDecimal.ZERO);
+            abvUnknown = change.abv().isEmpty();
+        }
         price = requireNonNullElse(change.price(), price);
         reorderPoint = patched(change.reorderPoint(), reorderPoint);
         reorderQuantity = patched(change.reorderQuantity(), reorderQuantity);
@@ -127,6 +156,11 @@ public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
         producerKo = patched(change.producerKo(), producerKo);
         descriptionKo = patched(change.descriptionKo(), descriptionKo);
         sku = patched(change.sku(), sku);
+        barcode = patched(change.barcode(), barcode);
+        tastingNote = patched(change.tastingNote(), tastingNote);
+        tastingNoteKo = patched(change.tastingNoteKo(), tastingNoteKo);
+        pairings = change.pairings() == null ? pairings : change.pairings().toArray(String[]::new);
+        scores = change.scores() == null ? scores : Scores.json(change.scores());
         updatedAt = now;
     }
 

@@ -62,7 +62,8 @@ class DeleteProductHandler {
             return Outcome.AT_FACTORY;
         }
 
-        // This lock waits for a photo upload in progress, which does not lock the stock.
+        // This lock waits for other transactions that refer to the product without locking its
+        // stock.
         lock("select from product where id = :id for update", id);
         OWN_TABLES.forEach(table -> delete("delete from " + table + " where product_id = :id", id));
         delete("delete from product where id = :id", id);

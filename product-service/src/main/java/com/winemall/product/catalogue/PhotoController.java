@@ -1,29 +1,38 @@
 package com.winemall.product.catalogue;
 
+import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.Photo;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The merchant's own photo of a product, which the pages show instead of a drawn bottle.
+/// The merchant's own photos of a product. The pages show the first one instead of a drawn bottle.
 @RestController
-@RequestMapping("/api/products/{id}/photo")
+@RequestMapping("/api/products/{id}")
 class PhotoController {
 
     /// A photo can be cached forever, because a new photo gets a new URL. Shared caches must not
@@ -31,68 +40,126 @@ class PhotoController {
     private static final CacheControl FOREVER =
             CacheControl.maxAge(Duration.ofDays(365)).cachePrivate().immutable();
 
-    private final JdbcClient jdbc;
+    private static final int PHOTOS_MAX = 8;
 
-    PhotoController(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+    private final Photos photos;
+    private final TransactionOperations transaction;
+
+    PhotoController(Photos photos, TransactionOperations transaction) {
+        this.photos = photos;
+        this.transaction = transaction;
     }
 
-    @Operation(summary = "Upload the photo of a wine")
-    @PutMapping(consumes = "image/*")
+    @Operation(summary = "Upload or replace the first photo of a wine")
+    @PutMapping(path = "/photo", consumes = "image/*")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void replace(@PathVariable UUID id, @RequestBody byte[] file) {
         var photo = Photo.of(file);
-        int stored =
-                jdbc.sql(
-                                """
-                                insert into product_photo (product_id, type, content)
-                                select id, :type, :content
-                                from product
-                                where id = :id
-                                for key share
-                                on conflict (product_id)
-                                do update set type = excluded.type, content = excluded.content
-                                """)
-                        .param("id", id)
-                        .param("type", photo.type())
-                        .param("content", photo.content())
-                        .update();
-        if (stored == 0) {
-            throw ProductProblem.notFound(id);
-        }
+        change(
+                id,
+                stored ->
+                        Stream.concat(
+                                        Stream.of(photo),
+                                        stored.values().stream()
+                                                .skip(1)
+                                                .filter(other -> !isSame(photo, other)))
+                                .toList());
     }
 
-    @Operation(summary = "Remove the photo of a wine")
-    @DeleteMapping
+    @Operation(summary = "Remove the first photo of a wine")
+    @DeleteMapping("/photo")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(@PathVariable UUID id) {
-        jdbc.sql("delete from product_photo where product_id = :id").param("id", id).update();
+        var productId = new ProductId(id);
+        transaction.executeWithoutResult(_ ->
+                photos.lock(productId)
+                        .ifPresent(stored ->
+                                photos.store(
+                                        productId, stored.values().stream().skip(1).toList())));
     }
 
-    /// @param hash of the photo, as in the product's `photo`
-    @Operation(summary = "Get the photo of a wine")
+    /// A photo that the wine has already is not added again, so the request can be repeated.
+    @Operation(summary = "Add a photo to those of a wine")
+    @PostMapping(path = "/photos", consumes = "image/*")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void add(@PathVariable UUID id, @RequestBody byte[] file) {
+        var photo = Photo.of(file);
+        change(
+                id,
+                stored -> {
+                    List<Photo> all = new ArrayList<>(stored.values());
+                    if (all.stream().noneMatch(other -> isSame(photo, other))) {
+                        all.add(photo);
+                    }
+                    if (all.size() > PHOTOS_MAX) {
+                        throw new ProblemException(
+                                ProductProblem.TOO_MANY_PHOTOS,
+                                "A wine can have " + PHOTOS_MAX + " photos. Remove one first");
+                    }
+                    return all;
+                });
+    }
+
+    @Operation(summary = "Make a photo the first one of its wine")
+    @PostMapping("/photo/{hash}/first")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void putFirst(@PathVariable UUID id, @PathVariable String hash) {
+        change(
+                id,
+                stored -> {
+                    var photo = stored.get(hash);
+                    if (photo == null) {
+                        throw noSuchPhoto();
+                    }
+                    stored.putFirst(hash, photo);
+                    return List.copyOf(stored.values());
+                });
+    }
+
+    @Operation(summary = "Remove a photo of a wine")
+    @DeleteMapping("/photo/{hash}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void removeOne(@PathVariable UUID id, @PathVariable String hash) {
+        change(
+                id,
+                stored -> {
+                    stored.remove(hash);
+                    return List.copyOf(stored.values());
+                });
+    }
+
+    /// @param hash of the photo, as in the product's `photos`
+    @Operation(summary = "Get a photo of a wine")
     @SecurityRequirements
     @GetMapping(
-            path = "/{hash}",
+            path = "/photo/{hash}",
             produces = {MediaType.IMAGE_JPEG_VALUE, MediaType.IMAGE_PNG_VALUE})
     ResponseEntity<byte[]> one(@PathVariable UUID id, @PathVariable String hash) {
-        return jdbc.sql(
-                        """
-                        select type, content
-                        from product_photo
-                        where product_id = :id and hash = :hash
-                        """)
-                .param("id", id)
-                .param("hash", hash)
-                .query((row, _) -> new Photo(row.getString("type"), row.getBytes("content")))
-                .optional()
+        return photos.find(new ProductId(id), hash)
                 .map(photo ->
                         ResponseEntity.ok()
                                 .cacheControl(FOREVER)
                                 .contentType(MediaType.parseMediaType(photo.type()))
                                 .body(photo.content()))
-                .orElseThrow(() ->
-                        new ProblemException(
-                                CommonProblem.NOT_FOUND, "The product has no such photo"));
+                .orElseThrow(PhotoController::noSuchPhoto);
+    }
+
+    /// @param change gets the photos by their hashes, and returns those that the wine is to have
+    private void change(UUID id, Function<SequencedMap<String, Photo>, List<Photo>> change) {
+        var productId = new ProductId(id);
+        transaction.executeWithoutResult(_ ->
+                photos.store(
+                        productId,
+                        change.apply(
+                                photos.lock(productId)
+                                        .orElseThrow(() -> ProductProblem.notFound(id)))));
+    }
+
+    private static boolean isSame(Photo one, Photo other) {
+        return Arrays.equals(one.content(), other.content());
+    }
+
+    private static ProblemException noSuchPhoto() {
+        return new ProblemException(CommonProblem.NOT_FOUND, "The product has no such photo");
     }
 }

@@ -2,6 +2,7 @@ package com.winemall.product.catalogue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -53,6 +54,24 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
     private static final String FINALS = "ᆨᆩᆫᆮᆯᆷᆸᆺᆻᆼᆽᆾᆿᇀᇁᇂ";
     private static final String INITIALS = "ᄀᄁᄂᄃᄅᄆᄇᄉᄊᄋᄌᄎᄏᄐᄑᄒ";
 
+    private static final Map<String, List<String>> ABBREVIATIONS = TermFiles.abbreviations();
+
+    /// Returns all probes for a typed word.
+    ///
+    /// An abbreviation is not looked for inside other words, or "nz" would find Franz. One of two
+    /// letters does not count as the beginning of a word either.
+    ///
+    /// @param word folded
+    static List<Probe> ofWord(String word, boolean withSlips) {
+        List<Probe> probes = new ArrayList<>(ofWhole(word, withSlips));
+        if (!ABBREVIATIONS.containsKey(word)) {
+            probes.addAll(ofPart(word));
+        } else if (word.length() > PREFIX_MIN) {
+            probes.add(new Probe(Comparison.PREFIX, word, Closeness.AS_TYPED, 40));
+        }
+        return probes;
+    }
+
     static Probe inside(String word) {
         return new Probe(Comparison.INSIDE, word, Closeness.AS_TYPED, 10);
     }
@@ -60,10 +79,13 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
     /// Returns the probes for a word that may be a part of a name, or not yet fully typed.
     ///
     /// @param word folded
-    static List<Probe> ofPart(String word) {
+    private static List<Probe> ofPart(String word) {
         List<Probe> probes = new ArrayList<>();
         probes.add(inside(word));
-        probes.add(new Probe(Comparison.PREFIX, word, Closeness.AS_TYPED, 40));
+        // A single letter begins too many terms to read them all, and says little about the rank.
+        if (word.length() >= PREFIX_MIN) {
+            probes.add(new Probe(Comparison.PREFIX, word, Closeness.AS_TYPED, 40));
+        }
         probes.add(new Probe(Comparison.DESCRIPTION, word, Closeness.DESCRIBED, 5));
         if (Sound.isKorean(word)) {
             for (var sound : soundsBegun(word)) {
@@ -80,6 +102,9 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
     static List<Probe> ofWhole(String word, boolean withSlips) {
         List<Probe> probes = new ArrayList<>();
         probes.add(new Probe(Comparison.EQUAL, word, Closeness.AS_TYPED, 60));
+        for (var meaning : ABBREVIATIONS.getOrDefault(word, List.of())) {
+            probes.add(new Probe(Comparison.EQUAL, meaning, Closeness.AS_TYPED, 60));
+        }
         if (SearchText.hasDigit(word) || word.length() > SearchTerms.LENGTH_MAX) {
             return probes;
         }

@@ -78,7 +78,8 @@ class ProductController {
     @Operation(summary = "Search the wines")
     @SecurityRequirements
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
-    FoundProducts search(@Valid ProductSearch search, @Valid Paging paging) {
+    FoundProducts search(
+            @Nullable Caller caller, @Valid ProductSearch search, @Valid Paging paging) {
         if (!ProductQueries.canSortBy(search.sort())) {
             throw ProblemException.invalid(
                     "sort",
@@ -87,7 +88,7 @@ class ProductController {
         if (paging.after() != null && !queries.exists(paging.after())) {
             throw Paging.unknownAfter();
         }
-        return queries.find(search, paging, clock.instant());
+        return queries.find(search, caller != null && caller.isStaff(), paging, clock.instant());
     }
 
     @Operation(summary = "Get a wine")

@@ -1,5 +1,6 @@
 package com.winemall.product.catalogue;
 
+import com.winemall.product.ProductProblem;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
@@ -12,6 +13,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -27,10 +29,16 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 class ProductFileController {
 
     private final ProductSheet sheet;
+    private final WineLists lists;
     private final ImportProducts importing;
     private final Idempotency idempotency;
 
-    ProductFileController(ProductSheet sheet, ImportProducts importing, Idempotency idempotency) {
+    ProductFileController(
+            ProductSheet sheet,
+            WineLists lists,
+            ImportProducts importing,
+            Idempotency idempotency) {
+        this.lists = lists;
         this.sheet = sheet;
         this.importing = importing;
         this.idempotency = idempotency;
@@ -60,14 +68,25 @@ class ProductFileController {
             @RequestBody byte[] file) {
         // Unknown parameters are refused, because a misspelt dryRun would really import the file.
         KnownParameters.require(request, "dryRun");
-        return dryRun
-                ? imported(file, true)
-                : idempotency.once(caller, request, file, () -> imported(file, false));
+        var list = lists.byTitles(file);
+        if (dryRun) {
+            return answer(
+                    ImportResult.of(importing.plan(list), list.file().columnsLeftOut(), true));
+        }
+        return idempotency.once(
+                caller,
+                request,
+                file,
+                () -> answer(importing.storeAll(list).orElseThrow(ProductProblem::importRunning)));
     }
 
-    private ResponseEntity<ImportResult> imported(byte[] file, boolean isDryRun) {
-        return switch (importing.handle(sheet.read(file), isDryRun)) {
-            case ImportResult.Refused(var errors) -> throw ProductSheet.invalid(errors);
+    private static ResponseEntity<ImportResult> answer(ImportResult result) {
+        return switch (result) {
+            case ImportResult.Refused(var errors) ->
+                    throw new ProblemException(
+                            CommonProblem.INVALID_REQUEST,
+                            "No row was imported. Correct the cells listed in errors",
+                            Map.of("errors", errors));
             case ImportResult.Imported imported -> ResponseEntity.ok(imported);
         };
     }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -36,14 +37,19 @@ class ProductQueries {
     ///
     /// After a price cut, the former price that is shown is the lowest at which the product was
     /// sold in the period before the cut, including prices in sales. The law forbids showing a
-    /// higher one.
+    /// higher one. There is no cut unless one of these prices was established: see [FormerPrices].
     private static final String PRODUCTS =
             """
             select p.id, p.name, p.producer, p.type, p.country, p.region, p.grapes, p.vintage,
                    p.non_vintage and p.vintage is null as non_vintage,
-                   p.bottle_ml, p.pack_size, p.lwin, p.sku, p.abv, p.price, p.description, s.waiting,
-                   s.for_sale, p.name_ko, p.producer_ko, p.description_ko,
-                   '/api/products/' || p.id || '/photo/' || photo.hash as photo,
+                   p.bottle_ml, p.pack_size, p.lwin, p.sku, p.barcode, p.price, p.description, s.waiting,
+                   s.for_sale, p.name_ko, p.producer_ko, p.description_ko, p.title, p.title_ko,
+                   case when p.abv > 0 or not p.abv_unknown then p.abv end as abv,
+                   p.tasting_note, p.tasting_note_ko, p.pairings, p.scores,
+                   array(select '/api/products/' || p.id || '/photo/' || photo.hash
+                         from every_photo photo
+                         where photo.product_id = p.id
+                         order by photo.position) as photos,
                    case when former.lowest > p.price then former.lowest end as price_before,
                    p.advertised
                        and not exists (select 1
@@ -56,7 +62,6 @@ class ProductQueries {
                    end as available
             from product p
             join stock s on s.product_id = p.id
-            left join product_photo photo on photo.product_id = p.id
             cross join lateral (
                 select coalesce(sum(h.quantity), 0)::integer as units
                 from stock_hold h
@@ -79,26 +84,11 @@ class ProductQueries {
                     where a.product_id = p.id and a.created_at < cut.at
                       and (a.state = 'OPEN' or a.updated_at > cut.at - :comparedWith::interval)
                 ) sold
-                where cut.at > :now - :comparedWith::interval) former
-            """;
-
-    /// Applies the availability rule of [#PRODUCTS] without counting the units, which is faster for
-    /// many products.
-    private static final String IS_AVAILABLE =
-            """
-            case
-                when not s.for_sale then false
-                when s.waiting > 0 then least(s.open_units, s.on_hand - s.held) > 0
-                else s.on_hand > s.held
-                     or exists (select 1
-                                from stock_hold h
-                                where h.product_id = p.id and h.state = 'HELD'
-                                  and h.expires_at <= :now
-                                  and not exists (select 1
-                                                  from stock_allotment a
-                                                  where a.event_id = h.event_id
-                                                    and a.state = 'OPEN'))
-            end
+                where cut.at > :now - :comparedWith::interval
+                  and exists (select 1
+                              from former_price f
+                              where f.product_id = p.id and f.established
+                                and f.ended_at > cut.at - :comparedWith::interval)) former
             """;
 
     private static final String FREE_UNITS =
@@ -120,12 +110,15 @@ class ProductQueries {
                     .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private final JdbcClient jdbc;
-    private final SearchIndex index;
+    private final ProductFilters filters;
+    private final CurrentTerms terms;
     private final String comparedWith;
 
-    ProductQueries(JdbcClient jdbc, SearchIndex index, PriceSettings prices) {
+    ProductQueries(
+            JdbcClient jdbc, ProductFilters filters, CurrentTerms terms, PriceSettings prices) {
         this.jdbc = jdbc;
-        this.index = index;
+        this.filters = filters;
+        this.terms = terms;
         this.comparedWith = prices.comparedWith().toString();
     }
 
@@ -134,23 +127,18 @@ class ProductQueries {
     }
 
     /// The details are read only for the products of the page.
-    FoundProducts find(ProductSearch search, Paging paging, Instant now) {
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("now", utc(now));
+    ///
+    /// @param forStaff see [ProductFilters#select]
+    FoundProducts find(ProductSearch search, boolean forStaff, Paging paging, Instant now) {
+        var selection = filters.select(search, forStaff, null, now);
+        Map<String, @Nullable Object> parameters = new HashMap<>(selection.parameters());
         parameters.put("comparedWith", comparedWith);
-        var matching = matching(search, parameters);
-        var words = SearchText.words(Objects.toString(search.q(), ""));
-        if (words.isEmpty()) {
-            return new FoundProducts(sorted(search, matching, parameters, paging), null);
-        }
-        var matches = index.find(words, Boolean.TRUE.equals(search.partial()));
-        matching += " and p.id = any(:matches::uuid[])";
-        parameters.put("matches", texts(matches.ids(), id -> id));
+        var matches = selection.matches();
         return new FoundProducts(
-                search.sort() == null
-                        ? ranked(matches, matching, parameters, paging)
-                        : sorted(search, matching, parameters, paging),
-                matches.kind());
+                matches != null && search.sort() == null
+                        ? ranked(matches, selection.sql(), parameters, paging)
+                        : sorted(search, selection.sql(), parameters, paging),
+                matches == null ? null : matches.kind());
     }
 
     private PageOf<Product> ranked(
@@ -179,7 +167,7 @@ class ProductQueries {
                                         """)
                         .params(parameters)
                         .param("page", texts(page, id -> id))
-                        .query(ProductQueries::product)
+                        .query(products())
                         .list();
         return PageOf.of(products, paging, filtered.size());
     }
@@ -217,49 +205,9 @@ class ProductQueries {
                                                 paging.after() == null ? "" : sorting.after(),
                                                 sorting.order()))
                         .params(parameters)
-                        .query(ProductQueries::product)
+                        .query(products())
                         .list();
         return PageOf.of(products, paging, total);
-    }
-
-    private String matching(ProductSearch search, Map<String, @Nullable Object> parameters) {
-        var sql = new StringBuilder("from product p");
-        if (search.available() != null) {
-            sql.append(" join stock s on s.product_id = p.id and :available = ")
-                    .append(IS_AVAILABLE);
-            parameters.put("available", search.available());
-        }
-        sql.append(" where true");
-        if (search.country() != null) {
-            var wanted = TermList.COUNTRIES.of(search.country()).en();
-            sql.append(" and p.country = any(:countries::text[])");
-            parameters.put(
-                    "countries",
-                    countries().stream()
-                            .filter(name ->
-                                    TermList.COUNTRIES.of(name).en().equalsIgnoreCase(wanted))
-                            .toArray(String[]::new));
-        }
-        if (search.type() != null) {
-            sql.append(" and p.type = :type");
-            parameters.put("type", search.type().name());
-        }
-        if (search.minPrice() != null) {
-            sql.append(" and p.price >= :minPrice");
-            parameters.put("minPrice", search.minPrice());
-        }
-        if (search.maxPrice() != null) {
-            sql.append(" and p.price <= :maxPrice");
-            parameters.put("maxPrice", search.maxPrice());
-        }
-        return sql.toString();
-    }
-
-    /// Returns the countries of all products, spelled as the merchant entered them.
-    List<String> countries() {
-        return jdbc.sql("select distinct country from product")
-                .query((row, _) -> row.getString("country"))
-                .list();
     }
 
     boolean exists(UUID id) {
@@ -274,25 +222,37 @@ class ProductQueries {
                 .param("now", utc(now))
                 .param("comparedWith", comparedWith)
                 .param("id", id.value())
-                .query(ProductQueries::product)
+                .query(products())
                 .optional();
     }
 
-    private static Product product(ResultSet row, int number) throws SQLException {
+    private RowMapper<Product> products() {
+        var lists = terms.get();
+        return (row, _) -> product(row, lists);
+    }
+
+    private static Product product(ResultSet row, TermLists lists) throws SQLException {
+        var grapes = strings(row, "grapes");
+        var pairings = strings(row, "pairings");
+        var photos = strings(row, "photos");
+        var scores = Scores.ofJson(row.getString("scores"));
         return new Product(
                 new ProductId(row.getObject("id", UUID.class)),
+                row.getString("title"),
+                row.getString("title_ko"),
                 row.getString("name"),
                 row.getString("producer"),
                 WineType.valueOf(row.getString("type")),
                 row.getString("country"),
                 row.getString("region"),
-                grapes(row),
+                grapes,
                 row.getObject("vintage", Integer.class),
                 row.getBoolean("non_vintage"),
                 row.getInt("bottle_ml"),
                 row.getInt("pack_size"),
                 row.getString("lwin"),
                 row.getString("sku"),
+                row.getString("barcode"),
                 abv(row),
                 row.getLong("price"),
                 row.getObject("price_before", Long.class),
@@ -301,21 +261,36 @@ class ProductQueries {
                 row.getBoolean("advertised_now"),
                 row.getInt("waiting"),
                 row.getString("description"),
-                row.getString("photo"),
+                photos.isEmpty() ? null : photos.getFirst(),
+                photos,
                 row.getString("name_ko"),
                 row.getString("producer_ko"),
                 row.getString("description_ko"),
-                Localized.of(row.getString("country"), row.getString("region"), grapes(row)));
+                row.getString("tasting_note"),
+                row.getString("tasting_note_ko"),
+                pairings,
+                scores,
+                Localized.of(
+                        lists,
+                        row.getString("country"),
+                        row.getString("region"),
+                        grapes,
+                        pairings,
+                        scores));
     }
 
     /// Returns 12.5 and 20, not 12.50, 20.0 or 2E+1.
-    private static BigDecimal abv(ResultSet row) throws SQLException {
-        var abv = row.getBigDecimal("abv").stripTrailingZeros();
+    private static @Nullable BigDecimal abv(ResultSet row) throws SQLException {
+        var stored = row.getBigDecimal("abv");
+        if (stored == null) {
+            return null;
+        }
+        var abv = stored.stripTrailingZeros();
         return abv.scale() < 0 ? abv.setScale(0) : abv;
     }
 
-    static List<String> grapes(ResultSet row) throws SQLException {
-        return Arrays.stream((Object[]) row.getArray("grapes").getArray())
+    static List<String> strings(ResultSet row, String column) throws SQLException {
+        return Arrays.stream((Object[]) row.getArray(column).getArray())
                 .map(Object::toString)
                 .toList();
     }

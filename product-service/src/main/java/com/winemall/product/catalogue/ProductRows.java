@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
@@ -24,17 +24,24 @@ class ProductRows {
 
     private static final String SELECT =
             """
-            select id, name, producer, type, country, region,
-                   array_to_string(grapes, '; ') as grapes, vintage,
+            select id, name, producer, type, country, nullif(region, '') as region,
+                   nullif(array_to_string(grapes, '; '), '') as grapes, vintage,
                    (non_vintage and vintage is null)::text as "nonVintage",
-                   bottle_ml as "bottleMl", pack_size as "packSize", lwin, trim_scale(abv) as abv,
+                   bottle_ml as "bottleMl", pack_size as "packSize", lwin, case when abv > 0 or not abv_unknown then trim_scale(abv) end as abv,
+
                    price, null as "initialStock", reorder_point as "reorderPoint",
                    reorder_quantity as "reorderQuantity", advertised::text as advertised,
                    ad_manager_email as "adManagerEmail",
                    stock_manager_email as "stockManagerEmail", description, name_ko as "nameKo",
-                   producer_ko as "producerKo", description_ko as "descriptionKo", sku
+                   producer_ko as "producerKo", description_ko as "descriptionKo", sku, barcode,
+                   tasting_note as "tastingNote", tasting_note_ko as "tastingNoteKo",
+                   nullif(array_to_string(pairings, '; '), '') as pairings,
+                   nullif(scores, '[]') as scores,
+                   (select for_sale::text from stock where product_id = product.id) as "forSale"
             from product
             """;
+
+    static final int BATCH = 1_000;
 
     private final JdbcClient jdbc;
 
@@ -57,16 +64,24 @@ class ProductRows {
                 .list();
     }
 
-    /// Reads all products under a lock that lets only one import run at a time. Otherwise two
-    /// imports of the same file would both create its wines.
-    @Transactional(propagation = Propagation.MANDATORY)
-    public KnownWines known() {
-        jdbc.sql("select pg_advisory_xact_lock(hashtext('import of products'))")
-                .query()
-                .listOfRows();
+    /// Reads all products in batches, so that the driver does not hold them all a second time.
+    KnownWines known() {
         var known = new KnownWines();
-        jdbc.sql(SELECT).query((RowCallbackHandler) row -> known.add(cells(row, 0)));
+        for (var batch = next(null, BATCH);
+                !batch.isEmpty();
+                batch = next(batch.getLast().get(ProductSheet.ID), BATCH)) {
+            batch.forEach(known::add);
+        }
         return known;
+    }
+
+    /// Returns those of the SKUs that a product has.
+    Set<String> takenSkus(List<String> skus) {
+        return Set.copyOf(
+                jdbc.sql("select sku from product where sku = any(:skus::text[])")
+                        .param("skus", skus.toArray(String[]::new))
+                        .query((row, _) -> row.getString("sku"))
+                        .list());
     }
 
     /// Reads these products and locks them until the transaction ends. Unknown ids are left out.
@@ -94,6 +109,7 @@ class ProductRows {
                 cells.put(column, cell);
             }
         }
+        cells.computeIfPresent(ProductSheet.SCORES, (_, json) -> Scores.cell(Scores.ofJson(json)));
         return cells;
     }
 }

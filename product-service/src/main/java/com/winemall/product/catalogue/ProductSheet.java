@@ -1,18 +1,12 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.product.catalogue.ImportResult.InvalidCell;
-import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.CsvWriter;
-import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Validator;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,17 +19,17 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.dataformat.csv.CsvMapper;
-import tools.jackson.dataformat.csv.CsvSchema;
 
-/// Products as a CSV file. Its columns are `id` and the fields of [NewProduct]. Several grapes have
-/// semicolons between them.
+/// Products as a CSV file. Its columns are `id` and the fields of [NewProduct]. Several grapes,
+/// pairings or scores have semicolons between them.
 @Component
 class ProductSheet {
 
     static final String ID = "id";
     static final String INITIAL_STOCK = "initialStock";
 
+    static final String FOR_SALE = "forSale";
+    static final String SCORES = "scores";
     static final List<String> COLUMNS =
             Stream.concat(
                             Stream.of(ID),
@@ -43,15 +37,14 @@ class ProductSheet {
                                     .map(RecordComponent::getName))
                     .toList();
 
-    private static final String GRAPES = "grapes";
+    private static final List<String> LISTS = List.of("grapes", "pairings");
     private static final String LWIN = "lwin";
-    private static final int BATCH = 1_000;
+    private static final String BARCODE = "barcode";
 
     /// Spreadsheets round numbers with more digits than this. A longer LWIN is therefore written
-    /// with a space, so that it is treated as text.
+    /// with a space, so that it is treated as text. So is a barcode, which would lose its leading
+    /// zeros and be saved with an exponent.
     private static final int DIGITS_MAX = 15;
-
-    private static final CsvMapper CSV = new CsvMapper();
 
     private final ProductRows products;
     private final Validator validator;
@@ -67,66 +60,21 @@ class ProductSheet {
     /// slow download.
     void write(OutputStream out) throws IOException {
         var file = new CsvWriter(out, String.join(",", COLUMNS));
-        var batch = products.next(null, BATCH);
+        var batch = products.next(null, ProductRows.BATCH);
         while (!batch.isEmpty()) {
             for (var cells : batch) {
-                cells.computeIfPresent(LWIN, (_, lwin) -> spaced(lwin));
+                cells.computeIfPresent(
+                        LWIN, (_, lwin) -> lwin.length() > DIGITS_MAX ? spaced(lwin) : lwin);
+                cells.computeIfPresent(BARCODE, (_, barcode) -> spaced(barcode));
                 file.row(COLUMNS.stream().map(cells::get).toArray());
             }
-            batch = products.next(batch.getLast().get(ID), BATCH);
+            batch = products.next(batch.getLast().get(ID), ProductRows.BATCH);
         }
         file.flush();
     }
 
-    private static String spaced(String lwin) {
-        return lwin.length() > DIGITS_MAX ? lwin.substring(0, 7) + " " + lwin.substring(7) : lwin;
-    }
-
-    /// Reads a file; rows without any text are left out.
-    List<SheetRow> read(byte[] file) {
-        List<SheetRow> rows = new ArrayList<>();
-        int number = 1;
-        try {
-            var lines =
-                    CSV.readerForMapOf(String.class)
-                            .with(CsvSchema.emptySchema().withHeader())
-                            .<Map<String, String>>readValues(text(file));
-            while (lines.hasNext()) {
-                number++;
-                Map<String, String> cells = new LinkedHashMap<>();
-                lines.next()
-                        .forEach((column, cell) ->
-                                cells.put(column.strip(), CsvWriter.textOf(cell.strip())));
-                cells.remove("", "");
-                if (!cells.values().stream().allMatch(String::isEmpty)) {
-                    rows.add(new SheetRow(number, cells));
-                }
-            }
-        } catch (JacksonException e) {
-            throw invalid(
-                    List.of(
-                            new InvalidCell(
-                                    number + 1,
-                                    "row",
-                                    "cannot be read: more cells than columns, or an open quote")));
-        }
-        return rows;
-    }
-
-    static ProblemException invalid(List<InvalidCell> errors) {
-        return new ProblemException(
-                CommonProblem.INVALID_REQUEST,
-                "No row was imported. Correct the cells listed in errors",
-                Map.of("errors", errors));
-    }
-
-    private static String text(byte[] file) {
-        try {
-            var text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(file)).toString();
-            return text.startsWith("\uFEFF") ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            throw ProblemException.invalid("body", "must be UTF-8; save the file as \"CSV UTF-8\"");
-        }
+    private static String spaced(String digits) {
+        return digits.substring(0, 7) + " " + digits.substring(7);
     }
 
     /// What the fields of a product look like in a row.
@@ -140,13 +88,20 @@ class ProductSheet {
         cells.put("bottleMl", String.valueOf(bottling.bottleMl()));
         cells.put("packSize", String.valueOf(bottling.packSize()));
         cells.put("advertised", String.valueOf(Boolean.TRUE.equals(product.advertised())));
+        cells.put(FOR_SALE, String.valueOf(product.startsOnSale()));
         cells.remove(INITIAL_STOCK);
+        if (product.scores() != null) {
+            cells.put(SCORES, Scores.cell(product.scores()));
+        }
         return cells;
     }
 
     private static String cell(JsonNode value) {
         if (value.isArray()) {
-            return value.valueStream().map(JsonNode::asString).collect(Collectors.joining("; "));
+            return value.valueStream()
+                    .filter(JsonNode::isString)
+                    .map(JsonNode::asString)
+                    .collect(Collectors.joining("; "));
         }
         return value.isNumber()
                 ? new BigDecimal(value.asString()).stripTrailingZeros().toPlainString()
@@ -162,11 +117,25 @@ class ProductSheet {
         cells.forEach((column, cell) -> {
             if (cell.isEmpty()) {
                 fields.putNull(column);
-            } else if (column.equals(GRAPES)) {
-                var grapes = fields.putArray(GRAPES);
-                Arrays.stream(cell.split(";")).forEach(grapes::add);
+            } else if (LISTS.contains(column)) {
+                var names = fields.putArray(column);
+                Arrays.stream(cell.split(";")).forEach(names::add);
+            } else if (column.equals(SCORES)) {
+                Scores.ofCell(cell)
+                        .ifPresentOrElse(
+                                scores -> fields.set(SCORES, json.valueToTree(scores)),
+                                () ->
+                                        errors.add(
+                                                new InvalidCell(
+                                                        row,
+                                                        SCORES,
+                                                        "must be like \"James Suckling 95; Jancis Robinson 17.5/20\"")));
             } else {
-                fields.put(column, column.equals(LWIN) ? cell.replaceAll("\\s", "") : cell);
+                fields.put(
+                        column,
+                        column.equals(LWIN) || column.equals(BARCODE)
+                                ? cell.replaceAll("\\s", "")
+                                : cell);
             }
         });
         try {

@@ -56,6 +56,29 @@ class SearchIndex {
         return new Matches(some, some.isEmpty() ? Matches.Kind.EXACT : Matches.Kind.PARTIAL);
     }
 
+    /// Returns the products that have this SKU or barcode. Capitals and leading zeros make no
+    /// difference.
+    List<UUID> withNumber(String number) {
+        return jdbc.sql(
+                        """
+                        select id from product
+                        where ltrim(lower(:number), '0') in (ltrim(lower(sku), '0'), ltrim(barcode, '0'))
+                        order by sort_name, id
+                        """)
+                .param("number", number)
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .list();
+    }
+
+    /// Returns the products whose SKU contains this text, in the order of their SKUs.
+    List<UUID> withPartOfSku(String part) {
+        return jdbc.sql(
+                        "select id from product where strpos(lower(sku), lower(:part)) > 0 order by sku")
+                .param("part", part)
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .list();
+    }
+
     /// Returns those of the given terms that at least one product has.
     Set<String> known(Collection<String> terms) {
         if (terms.isEmpty()) {
@@ -79,8 +102,7 @@ class SearchIndex {
         for (int i = 0; i < words.size(); i++) {
             var word = words.get(i);
             if (i < FORGIVEN_WORDS_MAX) {
-                lookups.add(i, Probe.ofWhole(word, withSlips));
-                lookups.add(i, Probe.ofPart(word));
+                lookups.add(i, Probe.ofWord(word, withSlips));
             } else {
                 lookups.add(i, List.of(Probe.inside(word)));
             }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Folds text, so that products are found and sorted as customers type them: without capitals,
 /// accents and punctuation. Stored with each product, so a change here needs a migration that sets
-/// `product.terms_at` to null.
+/// `product.searchable_at` to null.
 ///
 /// Hangul is split into its letters, and a text's initial consonants are stored beside it.
 final class SearchText {

@@ -8,6 +8,7 @@ import com.winemall.starter.timer.DueRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,9 @@ import org.springframework.stereotype.Component;
 @Component
 class SearchTexts implements DueRows {
 
-    /// Says when the rows of `search_term` are written, which takes a few milliseconds for each
-    /// product. Until then, a search finds the product only by its exact spelling.
+    /// Says when the translations and the rows of `search_term` are written, which takes a few
+    /// milliseconds for each product. Until then, a search finds a new product only by the words
+    /// that were entered, and a changed one by its earlier words.
     enum Terms {
         NOW,
         BY_TIMER
@@ -34,14 +36,20 @@ class SearchTexts implements DueRows {
     private static final String SELECT =
             """
             select id, name, name_ko, producer, producer_ko, type, country, region, grapes, vintage,
-                   bottle_ml, lwin, description, description_ko
+                   bottle_ml, lwin, description, description_ko, tasting_note,
+                   tasting_note_ko, pairings, scores
             from product
             """;
 
-    private final JdbcClient jdbc;
+    /// The grapes of the blend that the trade calls GSM.
+    private static final List<String> GSM = List.of("Grenache", "Syrah", "Mourvèdre");
 
-    SearchTexts(JdbcClient jdbc) {
+    private final JdbcClient jdbc;
+    private final CurrentTerms currentTerms;
+
+    SearchTexts(JdbcClient jdbc, CurrentTerms currentTerms) {
         this.jdbc = jdbc;
+        this.currentTerms = currentTerms;
     }
 
     @Override
@@ -61,37 +69,95 @@ class SearchTexts implements DueRows {
         return 100;
     }
 
+    /// The timer pauses while a list of wines is imported, because it would take most of the
+    /// processor from the import and the shop.
     @Override
     public int handleDue(int max) {
         var due =
                 jdbc.sql(
-                                SELECT
-                                        + """
-                                        where terms_at is distinct from updated_at
-                                        order by id
-                                        limit :max
-                                        for update skip locked
-                                        """)
+                                """
+                                select id from product
+                                where searchable_at is distinct from updated_at
+                                  and not exists (select from product_import where status = 'RUNNING')
+                                order by id
+                                limit :max
+                                for update skip locked
+                                """)
                         .param("max", max)
-                        .query(SearchTexts::indexed)
+                        .query((row, _) -> row.getObject("id", UUID.class))
                         .list();
-        write(due, Terms.NOW);
+        if (!due.isEmpty()) {
+            write(read(due), Terms.NOW);
+        }
         return due.size();
     }
 
-    void refresh(ProductId id, Terms terms) {
+    /// Makes the timer write the texts of the products that have one of these names.
+    ///
+    /// @param names of [EnteredNames#matching]
+    void outdate(TermKind kind, String[] names) {
+        jdbc.sql(
+                        """
+                        update product set searchable_at = null
+                        where id in (select id from product p where %s && :names::text[]
+                                     order by id for no key update)
+                        """
+                                .formatted(kind.enteredSql()))
+                .param("names", names)
+                .update();
+    }
+
+    void addFor(Map<ProductId, NewProduct> added, Terms terms) {
         write(
-                jdbc.sql(SELECT + "where id = :id")
-                        .param("id", id.value())
-                        .query(SearchTexts::indexed)
-                        .list(),
+                terms == Terms.NOW
+                        ? read(added.keySet().stream().map(ProductId::value).toList())
+                        : added.entrySet().stream()
+                                .map(it -> asEntered(it.getKey(), it.getValue()))
+                                .toList(),
                 terms);
     }
 
-    private void write(List<Indexed> products, Terms terms) {
-        if (products.isEmpty()) {
-            return;
+    void refresh(Collection<ProductId> changed, Terms terms) {
+        if (terms == Terms.NOW) {
+            write(read(changed.stream().map(ProductId::value).toList()), terms);
         }
+    }
+
+    private static Indexed asEntered(ProductId id, NewProduct product) {
+        var words =
+                Stream.concat(
+                                Stream.of(
+                                        product.name(),
+                                        product.nameKo(),
+                                        product.producer(),
+                                        product.producerKo(),
+                                        product.country(),
+                                        product.region(),
+                                        product.vintage()),
+                                Stream.ofNullable(product.grapes()).flatMap(List::stream))
+                        .filter(Objects::nonNull)
+                        .map(Object::toString)
+                        .collect(Collectors.joining(" "));
+        return new Indexed(
+                id.value(),
+                SearchText.folded(words),
+                "",
+                SearchText.folded(product.name()),
+                SearchText.folded(Objects.toString(product.nameKo(), product.name())),
+                Map.of());
+    }
+
+    /// The lists are read while the products are locked. A change of the lists that this call does
+    /// not see therefore waits for the products, and outdates their texts afterwards.
+    private List<Indexed> read(List<UUID> ids) {
+        var lists = currentTerms.reload();
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[])")
+                .param("ids", texts(ids, id -> id))
+                .query((row, _) -> indexed(row, lists))
+                .list();
+    }
+
+    private void write(List<Indexed> products, Terms terms) {
         jdbc.sql(
                         """
                         update product
@@ -100,7 +166,8 @@ class SearchTexts implements DueRows {
                             sort_name = written.sort_name,
                             sort_name_ko = written.sort_name_ko,
                             indexed_at = updated_at,
-                            terms_at = case when :withTerms then updated_at end
+                            terms_at = case when :withTerms then updated_at end,
+                            searchable_at = case when :withTerms then updated_at end
                         from unnest(:ids::uuid[], :searchTexts::text[], :descriptions::text[],
                                     :sortNames::text[], :sortNamesKo::text[])
                              as written (product_id, search_text, description, sort_name,
@@ -145,33 +212,50 @@ class SearchTexts implements DueRows {
                 .update();
     }
 
-    private static Indexed indexed(ResultSet row, int number) throws SQLException {
+    private static Indexed indexed(ResultSet row, TermLists lists) throws SQLException {
         var parts = new Parts();
         parts.addLabel(row.getString("name"), SearchTerms.NAME);
         parts.add(row.getString("name_ko"), SearchTerms.NAME);
         parts.addLabel(row.getString("producer"), SearchTerms.PRODUCER);
         parts.add(row.getString("producer_ko"), SearchTerms.PRODUCER);
-        for (var region : row.getString("region").split(",", -1)) {
-            parts.add(TermList.REGIONS, region, SearchTerms.MAIN_GRAPE_OR_REGION);
+        for (var region : TermFiles.commaSeparated(row.getString("region"))) {
+            parts.add(lists.of(TermKind.REGION), region, SearchTerms.MAIN_GRAPE_OR_REGION);
         }
         int weight = SearchTerms.MAIN_GRAPE_OR_REGION;
-        for (var grape : ProductQueries.grapes(row)) {
-            parts.add(TermList.GRAPES, grape, weight);
+        for (var grape : ProductQueries.strings(row, "grapes")) {
+            parts.add(lists.of(TermKind.GRAPE), grape, weight);
             weight = SearchTerms.OTHER;
         }
-        parts.add(TermList.COUNTRIES, row.getString("country"), SearchTerms.OTHER);
+        if (parts.weights.keySet().containsAll(GSM)) {
+            parts.add("GSM", SearchTerms.OTHER);
+        }
+        parts.add(lists.of(TermKind.COUNTRY), row.getString("country"), SearchTerms.OTHER);
+        for (var food : ProductQueries.strings(row, "pairings")) {
+            parts.add(lists.of(TermKind.FOOD), food, SearchTerms.OTHER);
+        }
+        for (var score : Scores.ofJson(row.getString("scores"))) {
+            parts.add(lists.of(TermKind.CRITIC), score.critic(), SearchTerms.OTHER);
+            parts.add(score.points().stripTrailingZeros().toPlainString(), SearchTerms.OTHER);
+        }
         Stream.of(
                         WineType.valueOf(row.getString("type")).names(),
                         Bottling.sizeNames(row.getInt("bottle_ml")))
                 .flatMap(List::stream)
                 .forEach(name -> parts.add(name, SearchTerms.OTHER));
+        if (row.getInt("bottle_ml") != Bottling.BOTTLE_ML_DEFAULT) {
+            parts.add(row.getString("bottle_ml"), SearchTerms.OTHER);
+        }
         parts.add(row.getString("vintage"), SearchTerms.OTHER);
         parts.add(row.getString("lwin"), SearchTerms.OTHER);
 
         return new Indexed(
                 row.getObject("id", UUID.class),
                 SearchText.of(parts.weights.keySet()),
-                Stream.of(row.getString("description"), row.getString("description_ko"))
+                Stream.of(
+                                row.getString("description"),
+                                row.getString("description_ko"),
+                                row.getString("tasting_note"),
+                                row.getString("tasting_note_ko"))
                         .filter(Objects::nonNull)
                         .map(description -> " " + SearchText.folded(description))
                         .collect(Collectors.joining()),
@@ -201,8 +285,8 @@ class SearchTexts implements DueRows {
         }
 
         void add(TermList list, String entered, int weight) {
-            add(entered, weight);
-            list.names(list.of(entered)).forEach(name -> add(name, weight));
+            list.names(entered).forEach(name -> add(name, weight));
+            list.relatedNames(entered).forEach(name -> add(name, SearchTerms.OTHER));
         }
 
         /// Adds a text from the label, and the other spellings of common label words in it, such as
@@ -210,11 +294,8 @@ class SearchTexts implements DueRows {
         void addLabel(String text, int weight) {
             add(text, weight);
             for (var word : SearchText.words(text)) {
-                var listed = TermList.LABEL_WORDS.find(word);
-                if (listed != null) {
-                    TermList.LABEL_WORDS
-                            .names(listed)
-                            .forEach(name -> add(name, SearchTerms.OTHER));
+                if (TermList.LABEL_WORDS.find(word) != null) {
+                    TermList.LABEL_WORDS.names(word).forEach(name -> add(name, SearchTerms.OTHER));
                 }
             }
         }

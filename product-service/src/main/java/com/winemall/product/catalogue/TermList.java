@@ -1,52 +1,100 @@
 package com.winemall.product.catalogue;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.io.ClassPathResource;
 
-/// A list in `resources/terms`. A product keeps what the merchant entered; the list recognises it
-/// in either language.
+/// The known names of one kind, such as regions. A product keeps what the merchant entered; the
+/// list recognises it in either language. The constants are the lists in `resources/terms`;
+/// [CurrentTerms] adds the merchant's own terms to them.
 final class TermList {
 
-    static final TermList COUNTRIES = countries();
-    static final TermList REGIONS = read("regions");
-    static final TermList GRAPES = read("grapes");
-    static final TermList LABEL_WORDS = read("label-words");
+    /// What it means that a term is under another one.
+    enum Nesting {
+        /// It is a part or a kind of it, as Pauillac is of Bordeaux.
+        PARTS,
+        /// It is another name for the same thing, as Shiraz is for Syrah.
+        SYNONYMS
+    }
+
+    /// What labels and price lists write after the name of a place: a rank, the kind of its
+    /// protection, or a remark in brackets.
+    private static final Pattern QUALIFIED =
+            Pattern.compile(
+                    "(?i)(.*\\S) +(\\(.*|(?:(?:grand|premier|1er) cru|classico|superiore|riserva"
+                            + "|ao[cp]|doc[ag]?|dop|d\\.o|ig[pt]|ava)\\b.*|do)");
+
+    private static final Pattern SAINT = Pattern.compile("\\bst\\b");
 
     private static final Comparator<String> SHORTER_FIRST =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
+    static final TermList COUNTRIES = countries();
+    static final TermList REGIONS = new TermList(TermFiles.terms("regions"), Nesting.PARTS);
+    static final TermList GRAPES = new TermList(TermFiles.terms("grapes"), Nesting.SYNONYMS);
+    static final TermList FOODS = new TermList(TermFiles.terms("foods"), Nesting.PARTS);
+    static final TermList CRITICS = new TermList(TermFiles.terms("critics"), Nesting.SYNONYMS);
+    static final TermList LABEL_WORDS =
+            new TermList(TermFiles.terms("label-words"), Nesting.SYNONYMS);
+
     private final List<Term> terms;
+    private final Nesting nesting;
     private final Map<String, Term> byName = new HashMap<>();
     private final Map<String, Term> byCode = new HashMap<>();
+    private final Map<Term, Term> above = new HashMap<>();
 
-    private TermList(List<Term> terms) {
-        this.terms = terms;
-        // Main names are added before alternative ones, so that they win. For example, Syrah is
-        // another name of Shiraz, but also has an entry of its own.
+    private TermList(List<Term> terms, Nesting nesting) {
+        this.terms = List.copyOf(terms);
+        this.nesting = nesting;
+        // Main names are added before alternative ones, so that they win. For example, a wine for
+        // beef is found by "steak", but Steak also has an entry of its own.
         terms.forEach(term -> List.of(term.en(), term.ko()).forEach(name -> add(name, term)));
         terms.forEach(term -> term.others().forEach(name -> add(name, term)));
+        for (var term : terms) {
+            var parent = term.under() == null ? null : find(term.under());
+            if (parent != null) {
+                above.put(term, parent);
+            }
+        }
     }
 
     private void add(String name, Term term) {
         byName.putIfAbsent(key(name), term);
     }
 
-    /// Korean names are keyed by their sound, so that 카베르네 and 까베르네 are the same name.
-    private static String key(String name) {
-        var joined = SearchText.joined(name);
+    /// Returns this list with further terms. A term that has the English name of a listed one
+    /// replaces it, and keeps its names and its place.
+    TermList with(List<Term> further) {
+        if (further.isEmpty()) {
+            return this;
+        }
+        Map<String, Term> merged = new LinkedHashMap<>();
+        for (var term : Stream.concat(terms.stream(), further.stream()).toList()) {
+            merged.merge(key(term.en()), term, Term::replacedBy);
+        }
+        var list = new TermList(List.copyOf(merged.values()), nesting);
+        byCode.forEach((code, term) -> list.byCode.put(code, list.of(term.en())));
+        return list;
+    }
+
+    static boolean isSameName(String one, String other) {
+        return key(one).equals(key(other));
+    }
+
+    /// Returns a text that is equal for all spellings of one name. Korean names are keyed by their
+    /// sound, so that 카베르네 and 까베르네 are the same name.
+    static String key(String name) {
+        var joined = SAINT.matcher(SearchText.folded(name)).replaceAll("saint").replace(" ", "");
         return Sound.isKorean(joined) ? Sound.of(joined) : joined;
     }
 
@@ -54,20 +102,89 @@ final class TermList {
         return terms;
     }
 
-    /// Returns the term with this name. A name that is not listed is used unchanged in both
-    /// languages.
+    /// Returns the term that has exactly this name, in any spelling.
+    @Nullable Term find(String name) {
+        return byName.getOrDefault(key(name), byCode.get(name.toUpperCase(Locale.ROOT)));
+    }
+
+    /// Returns the terms that an entered name stands for: Chablis for "Chablis Grand Cru", and two
+    /// terms for "Syrah/Shiraz". The result is empty if the list does not know the name.
+    List<Term> recognised(String name) {
+        var term = find(name);
+        if (term != null) {
+            return List.of(term);
+        }
+        var qualified = QUALIFIED.matcher(name);
+        if (qualified.matches()) {
+            return recognised(qualified.group(1));
+        }
+        return name.contains("/")
+                ? alternatives(name).flatMap(part -> recognised(part).stream()).distinct().toList()
+                : List.of();
+    }
+
+    /// Translates an entered name. What the list does not know stays as it was entered.
     Term of(String name) {
         var term = find(name);
-        return term == null ? Term.unlisted(name) : term;
+        if (term != null) {
+            return term;
+        }
+        if (recognised(name).isEmpty()) {
+            return Term.unlisted(name, name);
+        }
+        var qualified = QUALIFIED.matcher(name);
+        if (qualified.matches()) {
+            var place = of(qualified.group(1));
+            var rest = qualified.group(2);
+            var words = Arrays.stream(rest.split(" ")).map(LABEL_WORDS::of).toList();
+            return Term.unlisted(
+                    place.en() + " " + rest, place.ko() + " " + joined(words, Term::ko, " "));
+        }
+        var parts = alternatives(name).map(this::of).distinct().toList();
+        return Term.unlisted(joined(parts, Term::en, "/"), joined(parts, Term::ko, "/"));
     }
 
     /// @param names with commas between them, such as a region and a village in it
     List<Term> ofEach(String names) {
-        return commaSeparated(names).stream().map(this::of).toList();
+        return TermFiles.commaSeparated(names).stream().map(this::of).toList();
     }
 
-    @Nullable Term find(String name) {
-        return byName.getOrDefault(key(name), byCode.get(name.toUpperCase(Locale.ROOT)));
+    /// Returns the names by which an entered name is found, in both languages.
+    List<String> names(String name) {
+        return Stream.concat(Stream.of(name), recognised(name).stream().flatMap(this::names))
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the names by which an entered name is found less directly: those of the regions
+    /// around it, or of its synonyms.
+    List<String> relatedNames(String name) {
+        return recognised(name).stream()
+                .flatMap(term ->
+                        switch (nesting) {
+                            case PARTS -> lineage(term).stream();
+                            case SYNONYMS -> synonyms(lineage(term).getLast());
+                        })
+                .flatMap(this::names)
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the choices of a filter that select a wine with this entered name, the nearest
+    /// first: a region and those around it, or the usual name of a grape.
+    List<Term> filedUnder(String name) {
+        var recognised = recognised(name);
+        if (recognised.isEmpty()) {
+            return List.of(Term.unlisted(name, name));
+        }
+        return recognised.stream()
+                .flatMap(term ->
+                        switch (nesting) {
+                            case PARTS -> lineage(term).stream();
+                            case SYNONYMS -> Stream.of(lineage(term).getLast());
+                        })
+                .distinct()
+                .toList();
     }
 
     /// Returns the terms that have a name with this prefix, shorter names first.
@@ -83,32 +200,38 @@ final class TermList {
                 .toList();
     }
 
-    /// All names of a term, each in both languages.
-    List<String> names(Term term) {
-        List<String> names = new ArrayList<>(List.of(term.en(), term.ko()));
-        term.others().forEach(other -> names.addAll(List.of(other, of(other).ko())));
-        return names.stream().distinct().toList();
+    /// Returns the term and all that it is under, the nearest first.
+    List<Term> lineage(Term term) {
+        List<Term> lineage = new ArrayList<>();
+        for (var next = term; next != null && !lineage.contains(next); next = above.get(next)) {
+            lineage.add(next);
+        }
+        return lineage;
     }
 
-    private static TermList read(String list) {
-        return new TermList(lines(list).map(TermList::term).toList());
+    private Stream<Term> synonyms(Term main) {
+        return Stream.concat(
+                Stream.of(main),
+                above.keySet().stream().filter(term -> lineage(term).contains(main)));
+    }
+
+    private Stream<String> names(Term term) {
+        return Stream.concat(
+                Stream.of(term.en(), term.ko()),
+                term.others().stream().flatMap(other -> Stream.of(other, of(other).ko())));
+    }
+
+    private static Stream<String> alternatives(String name) {
+        return Arrays.stream(name.split("/")).map(String::strip).filter(part -> !part.isEmpty());
+    }
+
+    private static String joined(List<Term> terms, Function<Term, String> language, String gap) {
+        return terms.stream().map(language).collect(Collectors.joining(gap));
     }
 
     private static TermList countries() {
-        Map<String, Term> own = new HashMap<>();
-        lines("countries")
-                .forEach(cells -> own.put(cells.getFirst(), term(cells.subList(1, cells.size()))));
-        Map<String, Term> countries = new TreeMap<>();
-        for (var code : Locale.getISOCountries()) {
-            var country = Locale.of("", code);
-            var english = country.getDisplayCountry(Locale.ENGLISH);
-            var korean = country.getDisplayCountry(Locale.KOREAN);
-            var term = own.getOrDefault(code, new Term(english, korean, List.of()));
-            List<String> others = new ArrayList<>(term.others());
-            others.addAll(List.of(english, korean, term.ko() + "산"));
-            countries.put(code, new Term(term.en(), term.ko(), List.copyOf(others)));
-        }
-        var list = new TermList(List.copyOf(countries.values()));
+        var countries = TermFiles.countries();
+        var list = new TermList(List.copyOf(countries.values()), Nesting.PARTS);
         // Country codes are accepted as input, but are not search terms, because "de" and "it" are
         // also ordinary words.
         countries.forEach((code, term) -> {
@@ -116,31 +239,5 @@ final class TermList {
             list.byCode.put(Locale.of("", code).getISO3Country(), term);
         });
         return list;
-    }
-
-    private static Term term(List<String> cells) {
-        return new Term(
-                cells.get(0),
-                cells.get(1),
-                cells.size() > 2 ? commaSeparated(cells.get(2)) : List.of());
-    }
-
-    private static List<String> commaSeparated(String names) {
-        return Arrays.stream(names.split(","))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
-    }
-
-    private static Stream<List<String>> lines(String list) {
-        try {
-            return new ClassPathResource("terms/" + list + ".txt", TermList.class.getClassLoader())
-                    .getContentAsString(UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(line -> List.of(line.split(" \\| ")));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -14,12 +14,13 @@ class DeliveryInvariants {
                 "replenishment: every delivery of the factory is in the ledger once",
                 """
                 select d.id || ': ' || d.quantity || ' delivered, ledger '
-                       || coalesce(sum(m.quantity), 0)
+                       || coalesce(sum(m.quantity), 0) || ', of ' || d.product_id
                 from factory_delivery d
                 left join stock_movement m
                        on m.product_id = d.product_id
                       and m.kind = 'RECEIVED'
                       and m.reference = 'factory/' || d.id
+                where :all or d.product_id = any(:ids::uuid[])
                 group by d.id
                 having d.quantity <> coalesce(sum(m.quantity), 0)
                 """);
@@ -34,6 +35,7 @@ class DeliveryInvariants {
                        || coalesce(sum(d.quantity), 0)
                 from replenishment r
                 left join factory_delivery d on d.replenishment_id = r.id
+                where :all or r.id = any(:ids::uuid[]) or r.product_id = any(:ids::uuid[])
                 group by r.id
                 having r.delivered <> coalesce(sum(d.quantity), 0)
                 """);

@@ -152,7 +152,8 @@ class FactoryCalls extends LeasedCalls<Replenishment> implements StockWatcher {
                                                 failure.attempts(),
                                                 reason,
                                                 failure.stockManagerEmail(),
-                                                now)));
+                                                now,
+                                                failure.nameKo())));
                         deadLetters.add(message(request), CONSUMER, reason, failure.attempts());
                         logged(Level.ERROR, request)
                                 .addKeyValue("reason", reason)

@@ -150,7 +150,7 @@ class Replenishments {
                             updated_at = :now
                         from product p
                         where it.id = :id and it.status = 'OPEN' and p.id = it.product_id
-                        returning p.title as name, it.attempts, p.stock_manager_email
+                        returning p.title as name, p.title_ko as name_ko, it.attempts, p.stock_manager_email
                         """)
                 .param("id", id.value())
                 .param("error", error)
@@ -294,5 +294,5 @@ class Replenishments {
     }
 
     /// @param name of the product
-    record Failure(String name, int attempts, @Nullable String stockManagerEmail) {}
+    record Failure(String name, String nameKo, int attempts, @Nullable String stockManagerEmail) {}
 }

@@ -2,11 +2,13 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import org.jspecify.annotations.Nullable;
 
 /// The result of a sale's request for units. A sale has at most one allotment, but a refused
 /// request may be followed by another.
@@ -21,12 +23,14 @@ public record Allotment(EventId eventId, CommandId commandId, State state) {
     /// Builds the reply to a command. The command that made this allotment always gets the same
     /// reply, even after the sale has ended. Any other command is told how many units the sale has,
     /// or is rejected if the sale has ended.
-    AllotmentReply answer(AllotStock asked) {
+    ///
+    /// @param wine the title of the product; null if there is no such product
+    AllotmentReply answer(AllotStock asked, @Nullable LocalizedText wine) {
         return switch (state) {
-            case State.Open(var units, _) -> allotted(asked, units);
+            case State.Open(var units, _) -> allotted(asked, units, wine);
             case State.Returned(var units, _) ->
                     asked.commandId().equals(commandId)
-                            ? allotted(asked, units)
+                            ? allotted(asked, units, wine)
                             : rejected(asked, 0);
             case State.Refused(_, var available) -> rejected(asked, available);
             case State.Forgone _ -> rejected(asked, 0);
@@ -37,12 +41,13 @@ public record Allotment(EventId eventId, CommandId commandId, State state) {
     boolean growsBy(AllotStock asked) {
         return state instanceof State.Open(var units, _)
                 && units.productId().equals(asked.productId())
-                && units.quantity() < asked.quantity();
+                && units.granted() < asked.quantity();
     }
 
-    private static StockAllotted allotted(AllotStock asked, Units units) {
+    private static StockAllotted allotted(
+            AllotStock asked, Units units, @Nullable LocalizedText wine) {
         return new StockAllotted(
-                asked.commandId(), asked.eventId(), units.quantity(), units.price());
+                asked.commandId(), asked.eventId(), units.granted(), units.price(), wine);
     }
 
     private static AllotmentRejected rejected(AllotStock asked, int available) {
@@ -52,7 +57,31 @@ public record Allotment(EventId eventId, CommandId commandId, State state) {
 
     /// @param quantity all units, including those that orders have taken
     /// @param price of one unit in minor units
-    public record Units(ProductId productId, int quantity, long price) {}
+    /// @param givenBack units that the sale has returned to the stock while it was open; they are
+    ///   not in `quantity`
+    /// @param writtenOff units that were written off while it was open; they are not in `quantity`
+    public record Units(
+            ProductId productId, int quantity, long price, int givenBack, int writtenOff) {
+
+        /// Returns all units that the sale has ever got. Commands and replies count these, because
+        /// the number never falls: a late `AllotStock` thus cannot undo a reduction.
+        int granted() {
+            return quantity + givenUp();
+        }
+
+        int givenUp() {
+            return givenBack + writtenOff;
+        }
+
+        Units plus(int more) {
+            return new Units(productId, quantity + more, price, givenBack, writtenOff);
+        }
+
+        Units without(int back, int lost) {
+            return new Units(
+                    productId, quantity - back - lost, price, givenBack + back, writtenOff + lost);
+        }
+    }
 
     public sealed interface State {
 

@@ -34,22 +34,33 @@ final class Allotments {
         return made == null ? byEvent.get(command.eventId()) : made;
     }
 
-    /// @param listPrice of one unit, for a sale without a price of its own
-    AllotmentReply allot(AllotStock command, long listPrice) {
-        long price = command.price() == null ? listPrice : command.price();
-        var units = new Units(command.productId(), command.quantity(), price);
-        return put(command, new State.Open(units, command.quantity()));
+    /// A sale without a price of its own gets the list price.
+    AllotmentReply allot(AllotStock command, Stock stock) {
+        long price = command.price() == null ? stock.price() : command.price();
+        var units = new Units(command.productId(), command.quantity(), price, 0, 0);
+        return put(command, new State.Open(units, command.quantity()))
+                .answer(command, stock.title());
     }
 
     /// Raises an open allotment to the command's quantity. Its price does not change.
-    AllotmentReply grow(AllotStock command) {
+    AllotmentReply grow(AllotStock command, Stock stock) {
         var allotment = Objects.requireNonNull(byEvent.get(command.eventId()));
         var open = Objects.requireNonNull(open(command.eventId()));
-        var units = new Units(command.productId(), command.quantity(), open.units().price());
-        int more = command.quantity() - open.units().quantity();
-        var grown = allotment.to(new State.Open(units, open.rest() + more));
+        int more = command.quantity() - open.units().granted();
+        var grown = allotment.to(new State.Open(open.units().plus(more), open.rest() + more));
         put(grown);
-        return grown.answer(command);
+        return grown.answer(command, stock.title());
+    }
+
+    /// Takes units that no order has out of an open allotment.
+    void shrink(EventId eventId, int givenBack, int writtenOff) {
+        var allotment = Objects.requireNonNull(byEvent.get(eventId));
+        var open = Objects.requireNonNull(open(eventId));
+        put(
+                allotment.to(
+                        new State.Open(
+                                open.units().without(givenBack, writtenOff),
+                                open.rest() - givenBack - writtenOff)));
     }
 
     /// Whether the sale has opened or ended.
@@ -58,13 +69,13 @@ final class Allotments {
     }
 
     AllotmentReply refuse(AllotStock command, int available) {
-        return put(command, new State.Refused(command.quantity(), available));
+        return put(command, new State.Refused(command.quantity(), available)).answer(command, null);
     }
 
-    private AllotmentReply put(AllotStock command, State state) {
+    private Allotment put(AllotStock command, State state) {
         var allotment = new Allotment(command.eventId(), command.commandId(), state);
         put(allotment);
-        return allotment.answer(command);
+        return allotment;
     }
 
     /// Ends the sale's allotment. What its orders give back later goes to the stock.

@@ -5,11 +5,15 @@ import com.winemall.contracts.EventId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Moves units between the stock and sales: to an [Earmark] when the sale is planned, from there to
@@ -17,20 +21,27 @@ import org.jspecify.annotations.Nullable;
 /// is off sale.
 final class EventStock {
 
+    /// The reason in the ledger if the end of a sale has overtaken the command with the reason of
+    /// staff.
+    private static final String WRITTEN_OFF = "Written off during a sale";
+
     private final Map<ProductId, Stock> stocks;
     private final Allotments allotments;
     private final Earmarks earmarks;
     private final ReservationQueue queue;
+    private final List<Movement> movements;
 
     EventStock(
             Map<ProductId, Stock> stocks,
             Allotments allotments,
             Earmarks earmarks,
-            ReservationQueue queue) {
+            ReservationQueue queue,
+            List<Movement> movements) {
         this.stocks = stocks;
         this.allotments = allotments;
         this.earmarks = earmarks;
         this.queue = queue;
+        this.movements = movements;
     }
 
     AllotmentReply earmark(EarmarkStock command) {
@@ -90,13 +101,13 @@ final class EventStock {
     }
 
     AllotmentReply allot(AllotStock command) {
+        var stock = stocks.get(command.productId());
         var before = allotments.answering(command);
         if (before != null && !before.growsBy(command)) {
-            return before.answer(command);
+            return before.answer(command, stock == null ? null : stock.title());
         }
-        var stock = stocks.get(command.productId());
         var open = allotments.open(command.eventId());
-        int has = open == null ? 0 : open.units().quantity();
+        int has = open == null ? 0 : open.units().granted();
         int earmarked = earmarked(command.eventId(), command.productId());
         int available = has + earmarked + (stock == null ? 0 : stock.unclaimed());
         if (stock == null || available < command.quantity()) {
@@ -117,10 +128,47 @@ final class EventStock {
         } else {
             endEarmark(command.eventId());
         }
-        return open == null ? allotments.allot(command, stock.price()) : allotments.grow(command);
+        return open == null ? allotments.allot(command, stock) : allotments.grow(command, stock);
+    }
+
+    /// Has no effect on a sale that has ended.
+    AllotmentReply reduce(ReduceAllotment command) {
+        shrink(command.eventId(), command.givenBack(), command.writtenOff(), command.reason());
+        var open = allotments.open(command.eventId());
+        return new AllotmentReduced(
+                command.commandId(), command.eventId(), open == null ? 0 : open.units().givenUp());
+    }
+
+    /// Raises the units that an open allotment has given up to these totals, as far as no order has
+    /// them. Units are written off before the queue is served, so that no order gets them.
+    private void shrink(EventId eventId, int givenBack, int writtenOff, @Nullable String reason) {
+        var open = allotments.open(eventId);
+        if (open == null) {
+            return;
+        }
+        var units = open.units();
+        int lost = Math.clamp((long) writtenOff - units.writtenOff(), 0, open.rest());
+        int back = Math.clamp((long) givenBack - units.givenBack(), 0, open.rest() - lost);
+        if (lost + back > 0) {
+            allotments.shrink(eventId, back, lost);
+        }
+        if (lost > 0) {
+            StockBatch.loaded(stocks, units.productId()).writeOffHeld(lost);
+            movements.add(
+                    new Movement(
+                            units.productId(),
+                            Movement.Kind.CORRECTED,
+                            -lost,
+                            eventId + "/written-off/" + (units.writtenOff() + lost),
+                            Objects.requireNonNullElse(reason, WRITTEN_OFF)));
+        }
+        release(units.productId(), back);
     }
 
     AllotmentReply takeBack(ReturnAllotment command) {
+        if (command.writtenOff() != null) {
+            shrink(command.eventId(), 0, command.writtenOff(), null);
+        }
         var open = allotments.open(command.eventId());
         var reply = allotments.close(command);
         endEarmark(command.eventId());
@@ -150,7 +198,7 @@ final class EventStock {
     private int unitsOf(EventId eventId) {
         var open = allotments.open(eventId);
         var earmark = earmarks.of(eventId);
-        return (open == null ? 0 : open.units().quantity())
+        return (open == null ? 0 : open.units().granted())
                 + (earmark == null ? 0 : earmark.units());
     }
 

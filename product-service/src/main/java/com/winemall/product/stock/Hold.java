@@ -4,6 +4,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///   if that arrived first
 /// @param customerId absent if the releasing command arrived first
 /// @param eventId the sale that the units belong to
-/// @param name of the product when it was reserved; absent if there is no such product
+/// @param title of the product when it was reserved; absent if there is no such product
 /// @param unitPrice in minor units, when it was reserved
 /// @param fromQueue whether the order is or was queued for stock
 public record Hold(
@@ -27,27 +28,27 @@ public record Hold(
         @Nullable CustomerId customerId,
         @Nullable EventId eventId,
         int quantity,
-        @Nullable String name,
+        @Nullable LocalizedText title,
         long unitPrice,
         boolean fromQueue,
         State state) {
 
     Hold to(State next) {
-        return with(quantity, name, unitPrice, next);
+        return with(quantity, title, unitPrice, next);
     }
 
     /// Returns the hold with only these units, for an order that gives up a part before it is paid.
     Hold keeping(int units) {
-        return with(units, name, unitPrice, state);
+        return with(units, title, unitPrice, state);
     }
 
     /// Returns the hold of a queued order that gets its units. It has the current price, not the
     /// price at the time when the order joined the queue.
     Hold served(Stock stock, Instant expiresAt) {
-        return with(quantity, stock.name(), stock.price(), new State.Held(expiresAt));
+        return with(quantity, stock.title(), stock.price(), new State.Held(expiresAt));
     }
 
-    private Hold with(int units, @Nullable String newName, long price, State next) {
+    private Hold with(int units, @Nullable LocalizedText newTitle, long price, State next) {
         return new Hold(
                 orderId,
                 productId,
@@ -55,7 +56,7 @@ public record Hold(
                 customerId,
                 eventId,
                 units,
-                newName,
+                newTitle,
                 price,
                 fromQueue,
                 next);
@@ -87,13 +88,13 @@ public record Hold(
         /// @param writtenOff units that the order gave up and that cannot be sold again
         record Committed(Instant heldUntil, int givenBack, int writtenOff) implements State {
 
-            /// Applies a reduction. It takes the maximum of the totals instead of adding
-            /// differences, so that a repeated or late command has no effect.
+            /// Applies a reduction. The units that the order keeps only ever fall, and those that
+            /// it gives back only ever rise, so a repeated or late command has no effect. The
+            /// others are written off.
             Committed reduced(int sold, ReducedLine left) {
-                return new Committed(
-                        heldUntil,
-                        Math.max(givenBack, sold - left.quantity() - left.writtenOff()),
-                        Math.max(writtenOff, left.writtenOff()));
+                int kept = Math.min(sold - givenBack - writtenOff, left.quantity());
+                int back = Math.max(givenBack, sold - left.quantity() - left.writtenOff());
+                return new Committed(heldUntil, back, sold - kept - back);
             }
         }
 

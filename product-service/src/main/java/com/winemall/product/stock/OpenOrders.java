@@ -19,6 +19,9 @@ public interface OpenOrders {
     /// @param progress at most one of each order
     void store(Collection<Progress> progress);
 
+    /// Stores the progress whatever the version of the stored one is.
+    void replace(Progress progress);
+
     /// @param version of the order
     /// @param sent or collected; false if the shipment was withdrawn
     record Progress(OrderId orderId, long version, boolean sent) {}

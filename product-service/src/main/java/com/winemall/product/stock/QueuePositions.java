@@ -32,7 +32,7 @@ class QueuePositions implements DueRows {
         var moved = stocks.updatePositions(max);
         outbox.add(
                 moved.stream()
-                        .map(ReservationReplies::ofQueued)
+                        .map(ReservationReplies::ofWaiting)
                         .map(StockReplies::outgoing)
                         .toList());
         return moved.size();

@@ -41,7 +41,7 @@ final class ReservationQueue {
                 next = head.served(stock, now.plus(waiting.holdWhenServed()));
             }
             holds.put(next);
-            announcements.add(ReservationReplies.ofQueued(next));
+            announcements.add(ReservationReplies.ofQueued(next, stock));
         }
         // The other sales get units only when the queue is empty, because queued orders that are
         // not loaded may have come before them.

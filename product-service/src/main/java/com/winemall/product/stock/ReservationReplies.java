@@ -2,8 +2,10 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockAwaited;
@@ -15,15 +17,22 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// Builds the reply to a reservation. It is derived from the holds alone, so a repeated command
-/// gets the same reply.
+/// Builds the reply to a reservation. It is derived from the holds, so a repeated command gets the
+/// same reply.
 final class ReservationReplies {
 
     private ReservationReplies() {}
 
     /// @param holds of the order
-    static StockReply of(CommandId commandId, OrderId orderId, Collection<Hold> holds) {
+    /// @param stocks of their products, for the pack sizes
+    static StockReply of(
+            CommandId commandId,
+            OrderId orderId,
+            Collection<Hold> holds,
+            Map<ProductId, Stock> stocks) {
         var lines = holds.stream().sorted(Comparator.comparing(Hold::productId)).toList();
         List<Shortage> shortages = new ArrayList<>();
         CancelReason reason = null;
@@ -39,9 +48,7 @@ final class ReservationReplies {
                 case State.Refused(var why, var available) -> {
                     reason = why;
                     if (isShort(hold, why, available)) {
-                        shortages.add(
-                                new Shortage(
-                                        hold.productId(), hold.name(), hold.quantity(), available));
+                        shortages.add(shortage(hold, available));
                     }
                 }
                 // The order has ended. Its stock was released either before or after the
@@ -52,14 +59,20 @@ final class ReservationReplies {
         if (reason != null) {
             return new StockRejected(commandId, orderId, reason, shortages);
         }
-        var reserved = lines.stream().map(ReservationReplies::pricedLine).toList();
+        var reserved =
+                lines.stream().map(it -> pricedLine(it, stocks.get(it.productId()))).toList();
         boolean fromQueue = lines.stream().anyMatch(Hold::fromQueue);
         return new StockReserved(commandId, orderId, reserved, fromQueue, heldUntil);
     }
 
-    /// What has become of a queued order: it has moved up, got its units, or waited too long.
-    static StockReply ofQueued(Hold hold) {
-        return of(hold.commandId(), hold.orderId(), List.of(hold));
+    /// The reply for a queued order that has moved up.
+    static StockReply ofWaiting(Hold hold) {
+        return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of());
+    }
+
+    /// What has become of a queued order: it has got its units, or waited too long.
+    static StockReply ofQueued(Hold hold, Stock stock) {
+        return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of(hold.productId(), stock));
     }
 
     private static StockReply awaited(Hold hold, State.Waiting waiting) {
@@ -67,9 +80,10 @@ final class ReservationReplies {
                 hold.commandId(),
                 hold.orderId(),
                 hold.productId(),
-                nameOf(hold),
+                titleOf(hold).en(),
                 waiting.position(),
-                waiting.waitUntil());
+                waiting.waitUntil(),
+                titleOf(hold).ko());
     }
 
     private static boolean isShort(Hold hold, CancelReason why, int available) {
@@ -80,15 +94,31 @@ final class ReservationReplies {
                 : why == CancelReason.WAIT_EXPIRED || available < hold.quantity();
     }
 
-    private static PricedLine pricedLine(Hold hold) {
-        return new PricedLine(hold.productId(), nameOf(hold), hold.unitPrice(), hold.quantity());
+    private static Shortage shortage(Hold hold, int available) {
+        var title = hold.title();
+        return title == null
+                ? new Shortage(hold.productId(), null, hold.quantity(), available)
+                : new Shortage(
+                        hold.productId(), title.en(), hold.quantity(), available, title.ko());
     }
 
-    private static String nameOf(Hold hold) {
-        var name = hold.name();
-        if (name == null) {
+    private static PricedLine pricedLine(Hold hold, @Nullable Stock stock) {
+        Integer packSize = stock == null || stock.packSize() == 1 ? null : stock.packSize();
+        var title = titleOf(hold);
+        return new PricedLine(
+                hold.productId(),
+                title.en(),
+                hold.unitPrice(),
+                hold.quantity(),
+                title.ko(),
+                packSize);
+    }
+
+    private static LocalizedText titleOf(Hold hold) {
+        var title = hold.title();
+        if (title == null) {
             throw new IllegalStateException(hold + " has no product name");
         }
-        return name;
+        return title;
     }
 }

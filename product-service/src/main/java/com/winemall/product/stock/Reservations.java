@@ -33,7 +33,7 @@ final class Reservations {
             decide(command);
         }
         return ReservationReplies.of(
-                command.commandId(), command.orderId(), holds.of(command.orderId()));
+                command.commandId(), command.orderId(), holds.of(command.orderId()), stocks);
     }
 
     private void decide(ReserveStock command) {
@@ -138,7 +138,7 @@ final class Reservations {
                 command.customerId(),
                 command.eventId(),
                 quantity,
-                stock == null ? null : stock.name(),
+                stock == null ? null : stock.title(),
                 unitPrice,
                 state instanceof State.Waiting,
                 state);

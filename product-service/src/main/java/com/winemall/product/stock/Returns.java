@@ -58,15 +58,16 @@ final class Returns {
         return new StockReduced(command.commandId(), command.orderId(), command.orderVersion());
     }
 
-    /// Takes back units of a paid order. They go to the stock even if they came from a sale,
-    /// because the sale counts them as sold.
+    /// Takes back units of a paid order that goes on. An open sale has to get its units back,
+    /// because it offers them again if the order ends later.
     private void takeBack(
             ReduceStock command, Hold hold, State.Committed before, State.Committed after) {
         holds.put(hold.to(after));
         int units = after.givenBack() - before.givenBack();
         if (units > 0) {
             var stock = stock(hold.productId());
-            stock.receive(units);
+            stock.takeBack(units);
+            giveBack(hold, units);
             movements.add(
                     new Movement(
                             hold.productId(),

@@ -1,6 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -29,5 +30,21 @@ public class ReviewStockHandler {
                     batch.review(productId);
                     return batch;
                 });
+    }
+
+    /// Reviews several products at once. All of them must exist.
+    ///
+    /// @param forSale for each product, whether new orders are taken from now on
+    public void handleAll(Map<ProductId, Boolean> forSale) {
+        if (forSale.isEmpty()) {
+            return;
+        }
+        changes.changeAll(
+                forSale.keySet(),
+                batch ->
+                        forSale.forEach((productId, isForSale) -> {
+                            batch.setForSale(productId, isForSale);
+                            batch.review(productId);
+                        }));
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.product.stock;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
@@ -15,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 public final class Stock {
 
     private final ProductId productId;
-    private final String name;
+    private final LocalizedText title;
     private final long price;
     private final @Nullable Reorder reorder;
     private final int availableBefore;
     private final long versionBefore;
     private final Deque<Hold> queue = new ArrayDeque<>();
 
+    private int packSize = 1;
     private int onHand;
     private int held;
     private int waiting;
@@ -41,7 +43,7 @@ public final class Stock {
     /// @param reorder absent if the product is never reordered
     public Stock(
             ProductId productId,
-            String name,
+            LocalizedText title,
             long price,
             int onHand,
             int held,
@@ -52,7 +54,7 @@ public final class Stock {
             long version,
             @Nullable Reorder reorder) {
         this.productId = productId;
-        this.name = name;
+        this.title = title;
         this.price = price;
         this.reorder = reorder;
         this.onHand = onHand;
@@ -63,6 +65,17 @@ public final class Stock {
         this.lastSequence = lastSequence;
         this.versionBefore = version;
         this.availableBefore = available();
+    }
+
+    /// Makes each unit a case of so many bottles. No rule of the stock depends on this; the replies
+    /// pass it on.
+    public Stock inPacksOf(int bottles) {
+        packSize = bottles;
+        return this;
+    }
+
+    int packSize() {
+        return packSize;
     }
 
     /// Adds the first orders of the queue.
@@ -86,10 +99,12 @@ public final class Stock {
     /// them.
     Optional<ProductEvent> events(Instant now) {
         if (isReplenished()) {
-            return Optional.of(new StockReplenished(productId, version(), name, available(), now));
+            return Optional.of(
+                    new StockReplenished(
+                            productId, version(), title.en(), available(), now, title.ko()));
         }
         return isDepleted()
-                ? Optional.of(new StockDepleted(productId, version(), name, now))
+                ? Optional.of(new StockDepleted(productId, version(), title.en(), now))
                 : Optional.empty();
     }
 
@@ -182,6 +197,13 @@ public final class Stock {
         unitsChanged();
     }
 
+    /// Writes off units that a sale holds.
+    void writeOffHeld(int quantity) {
+        held -= quantity;
+        onHand -= quantity;
+        unitsChanged();
+    }
+
     void receive(int quantity) {
         onHand += quantity;
         unitsChanged();
@@ -238,8 +260,8 @@ public final class Stock {
         return productId;
     }
 
-    public String name() {
-        return name;
+    public LocalizedText title() {
+        return title;
     }
 
     public long price() {

@@ -6,6 +6,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent;
@@ -72,7 +73,8 @@ public final class StockBatch {
         this.holds = new OrderHolds(holds);
         this.earmarks = new Earmarks(earmarks);
         this.queue = new ReservationQueue(now, this.holds, this.earmarks);
-        this.eventStock = new EventStock(this.stocks, this.allotments, this.earmarks, queue);
+        this.eventStock =
+                new EventStock(this.stocks, this.allotments, this.earmarks, queue, movements);
         this.reservations = new Reservations(now, this.stocks, this.allotments, this.holds);
         this.returns = new Returns(this.stocks, this.allotments, this.holds, this.queue, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
@@ -95,16 +97,26 @@ public final class StockBatch {
         return switch (command) {
             case EarmarkStock earmark -> eventStock.earmark(earmark);
             case AllotStock allot -> eventStock.allot(allot);
+            case ReduceAllotment reduce -> eventStock.reduce(reduce);
             case ReturnAllotment giveBack -> eventStock.takeBack(giveBack);
         };
     }
 
-    /// Extends an order's hold, unless other orders are queued for one of its products. A repeated
-    /// command finds the hold already extended, and gets the same answer. A hold that already lasts
-    /// longer than requested is not shortened, but its request is refused too if there is a queue.
+    /// The batch must not be stored unless the outcome is complete.
+    public RestoreStock.Outcome handle(RestoreStock command) {
+        var outcome =
+                new Restoration(command, now, stocks, allotments, holds, returns, movements).run();
+        stocks.values().forEach(queue::serve);
+        return outcome;
+    }
+
+    /// Extends an order's hold. A customer's own request is refused if other orders are queued for
+    /// one of its products. A repeated command finds the hold already extended, and gets the same
+    /// answer. A hold that already lasts longer than requested is not shortened, but its request is
+    /// refused too if there is a queue.
     public ExtensionReply handle(ExtendHold command) {
         var lines = holds.notReleased(command.orderId());
-        if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command.until()))) {
+        if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command))) {
             return new HoldNotExtended(command.commandId(), command.orderId());
         }
         lines.stream()
@@ -113,9 +125,11 @@ public final class StockBatch {
         return new HoldExtended(command.commandId(), command.orderId(), command.until());
     }
 
-    private boolean canExtend(Hold hold, Instant until) {
+    private boolean canExtend(Hold hold, ExtendHold command) {
         return hold.state() instanceof State.Held(var expiresAt)
-                && (expiresAt.equals(until) || stock(hold.productId()).waiting() == 0);
+                && (command.despiteQueue() != null
+                        || expiresAt.equals(command.until())
+                        || stock(hold.productId()).waiting() == 0);
     }
 
     private static boolean isHeldUntil(Hold hold, Instant until) {

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -46,6 +47,12 @@ class StockChanges {
         var result = change.apply(batch);
         store(batch);
         return Optional.of(result);
+    }
+
+    void changeAll(Set<ProductId> products, Consumer<StockBatch> change) {
+        var batch = stocks.load(products, clock.instant());
+        change.accept(batch);
+        store(batch);
     }
 
     void store(StockBatch batch) {

@@ -7,6 +7,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
@@ -88,6 +89,7 @@ public class StockCommandHandler {
                     events.add(allot.eventId());
                     products.add(allot.productId());
                 }
+                case ReduceAllotment reduce -> events.add(reduce.eventId());
                 case ReturnAllotment giveBack -> {
                     events.add(giveBack.eventId());
                     if (giveBack.heir() != null) {

@@ -4,10 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.starter.web.InvalidField;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BottlingTest {
+
+    @Test
+    void entering_a_missing_year_makes_no_other_wine_and_changing_it_does() {
+        var unknown = new Bottling(null, false, 750, 1, null);
+        var of2016 = new Bottling(2016, false, 750, 1, null);
+
+        assertThat(unknown.differencesTo(of2016)).isEmpty();
+        assertThat(of2016.differencesTo(unknown)).containsExactly("vintage");
+        assertThat(of2016.differencesTo(new Bottling(2017, false, 1500, 6, null)))
+                .containsExactly("vintage", "bottleMl", "packSize");
+    }
 
     @ParameterizedTest
     @CsvSource({

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// other tests, and is rolled back.
 @ServiceTest
 @Transactional
+@Tag("slow")
 class SampleShopSearchIT {
 
     private static final Path WINES = Path.of("../deploy/local/src/main/resources/wines.json");
@@ -91,8 +93,11 @@ class SampleShopSearchIT {
     }
 
     private List<String> found(String words, int first) {
-        var search = new ProductSearch(words, true, null, null, null, null, null, null);
-        return queries.find(search, new Paging(0, first, null), Instant.now()).content().stream()
+        var search = ProductSearch.of(words, true);
+        return queries
+                .find(search, false, new Paging(0, first, null), Instant.now())
+                .content()
+                .stream()
                 .map(product -> keys.get(product.id()))
                 .toList();
     }

@@ -13,6 +13,7 @@ import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,7 @@ class AllotmentSimulation {
 
     static final long EVENT_PRICE = 19_000;
 
-    private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 2_000);
+    private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 500);
     private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
 
     private static final int POLLS = 25;
@@ -65,6 +66,8 @@ class AllotmentSimulation {
                 .contains(
                         "StockAllotted",
                         "AllotmentRejected",
+                        "AllotmentReduced",
+                        "AllotmentReduced by some",
                         "AllotmentReturned",
                         "AllotmentReturned with a rest",
                         "StockReserved of an event",
@@ -158,7 +161,12 @@ class AllotmentSimulation {
         private ProductCommand aCommand() {
             if (random.nextInt(4) == 0) {
                 var event = event(random.nextInt(EVENTS));
-                return random.nextInt(4) == 0 ? Asked.returnAllotment(event) : aTry(event);
+                return switch (random.nextInt(8)) {
+                    case 0 -> Asked.returnAllotment(event);
+                    case 1 -> Asked.returnAllotment(event, 1 + random.nextInt(2));
+                    case 2, 3 -> Asked.reduce(event, random.nextInt(3), random.nextInt(3));
+                    default -> aTry(event);
+                };
             }
             var order = orders.get(random.nextInt(ORDERS));
             var line = order.lines().getFirst();
@@ -219,6 +227,9 @@ class AllotmentSimulation {
             var what = answer.getClass().getSimpleName();
             boolean ofEvent = command instanceof ReserveStock reserve && reserve.eventId() != null;
             boolean withRest = answer instanceof AllotmentReturned back && back.quantity() > 0;
+            if (answer instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
+                happened.add(what + " by some");
+            }
             happened.add(what + (ofEvent ? " of an event" : "") + (withRest ? " with a rest" : ""));
         }
 

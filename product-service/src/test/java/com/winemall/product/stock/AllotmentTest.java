@@ -8,6 +8,7 @@ import static com.winemall.product.stock.Asked.reserveOrQueue;
 import static com.winemall.product.stock.Asked.returnAllotment;
 import static com.winemall.product.stock.Asked.takeBack;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.EventId;
@@ -21,6 +22,7 @@ import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
@@ -52,6 +54,56 @@ class AllotmentTest {
     private final RememberedStocks stocks = new RememberedStocks();
 
     private Instant now = NOON;
+
+    // Shrinking.
+
+    @Test
+    void broken_units_leave_the_stock_without_reaching_the_queue() {
+        stocks.put(ALMAVIVA, 6);
+        allot(EVENT, ALMAVIVA, 6);
+        handle(reserveOrQueue(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
+
+        assertThat(List.of(reduce(0, 2), reduce(0, 2), reduce(0, 1))).containsOnly(2);
+
+        assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
+        assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(4);
+        assertThat(stocks.announcements()).isEmpty();
+        assertThat(stocks.movements())
+                .extracting(Movement::quantity, Movement::reason)
+                .containsExactly(tuple(-2, "broken"));
+    }
+
+    @Test
+    void a_late_request_for_the_old_quantity_does_not_take_the_units_again() {
+        stocks.put(ALMAVIVA, 6);
+        allot(EVENT, ALMAVIVA, 6);
+        reduce(2, 0);
+
+        assertThat(allot(EVENT, ALMAVIVA, 6)).isEqualTo(allotted(EVENT, 1, 6));
+
+        assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);
+    }
+
+    @Test
+    void an_end_that_overtakes_the_write_off_does_not_sell_the_broken_units() {
+        stocks.put(ALMAVIVA, 6);
+        allot(EVENT, ALMAVIVA, 6);
+
+        stocks.inOneTransaction(now, batch -> List.of(batch.handle(returnAllotment(EVENT, 2))));
+        reduce(0, 2);
+
+        assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
+        assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(4);
+    }
+
+    /// @return the units that the allotment has given up so far
+    private int reduce(int givenBack, int writtenOff) {
+        var replies =
+                stocks.inOneTransaction(
+                        now,
+                        batch -> List.of(batch.handle(Asked.reduce(EVENT, givenBack, writtenOff))));
+        return ((AllotmentReduced) replies.getFirst()).quantity();
+    }
 
     // Planning.
 
@@ -158,7 +210,13 @@ class AllotmentTest {
         var reply = handle(Asked.allot(EVENT, ALMAVIVA, 8, null, 1));
 
         assertThat(reply)
-                .isEqualTo(new StockAllotted(reply.commandId(), EVENT, 8, RememberedStocks.PRICE));
+                .isEqualTo(
+                        new StockAllotted(
+                                reply.commandId(),
+                                EVENT,
+                                8,
+                                RememberedStocks.PRICE,
+                                RememberedStocks.TITLE));
     }
 
     @Test
@@ -556,7 +614,8 @@ class AllotmentTest {
 
     private static StockAllotted allotted(EventId event, int attempt, int quantity) {
         var asked = Asked.allot(event, ALMAVIVA, quantity, EVENT_PRICE, attempt);
-        return new StockAllotted(asked.commandId(), event, quantity, EVENT_PRICE);
+        return new StockAllotted(
+                asked.commandId(), event, quantity, EVENT_PRICE, RememberedStocks.TITLE);
     }
 
     private static AllotmentRejected rejected(
@@ -572,10 +631,12 @@ class AllotmentTest {
     }
 
     private static Shortage shortage(ProductId wine, int requested, int available) {
-        return new Shortage(wine, RememberedStocks.NAME, requested, available);
+        return new Shortage(
+                wine, RememberedStocks.NAME, requested, available, RememberedStocks.NAME_KO);
     }
 
     private static PricedLine line(ProductId wine, long price, int quantity) {
-        return new PricedLine(wine, RememberedStocks.NAME, price, quantity);
+        return new PricedLine(
+                wine, RememberedStocks.NAME, price, quantity, RememberedStocks.NAME_KO);
     }
 }

@@ -9,6 +9,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand.CommitStock;
@@ -42,6 +43,20 @@ public final class Asked {
     public static EarmarkStock earmark(EventId event, ProductId wine, int quantity, int version) {
         return new EarmarkStock(
                 new CommandId(event + "/earmark/" + version), event, version, wine, quantity);
+    }
+
+    /// The numbers are the totals of the sale.
+    public static ReduceAllotment reduce(EventId event, int givenBack, int writtenOff) {
+        return new ReduceAllotment(
+                new CommandId(event + "/reduction/" + (givenBack + writtenOff)),
+                event,
+                givenBack,
+                writtenOff,
+                "broken");
+    }
+
+    public static ReturnAllotment returnAllotment(EventId event, int writtenOff) {
+        return new ReturnAllotment(new CommandId(event + "/return"), event, null, writtenOff);
     }
 
     public static ReturnAllotment returnAllotment(EventId event) {
@@ -86,7 +101,8 @@ public final class Asked {
     }
 
     public static ExtendHold extend(OrderId order, Instant until, OrderLine... lines) {
-        return new ExtendHold(new CommandId(order + "/extension"), order, List.of(lines), until);
+        return new ExtendHold(
+                new CommandId(order + "/extension"), order, List.of(lines), until, null);
     }
 
     public static ReleaseStock release(OrderId order, OrderLine... lines) {

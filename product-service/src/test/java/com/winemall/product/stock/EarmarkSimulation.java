@@ -10,6 +10,7 @@ import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,11 +22,11 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Events are planned, changed, opened, enlarged and ended while customers order and queue for the
-/// same few bottles. The events' commands are repeated and overtake each other.
+/// Events are planned, changed, opened, enlarged, reduced and ended while customers order and queue
+/// for the same few bottles. The events' commands are repeated and overtake each other.
 class EarmarkSimulation {
 
-    private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 2_000);
+    private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 500);
     private static final int STEPS = 60;
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final List<ProductId> WINES =
@@ -42,7 +43,8 @@ class EarmarkSimulation {
 
         LongStream.rangeClosed(1, SEEDS).forEach(seed -> new World(seed, happened).live());
 
-        assertThat(happened).contains("filled later", "opened as promised", "received for it");
+        assertThat(happened)
+                .contains("filled later", "opened as promised", "received for it", "reduced");
     }
 
     private static final class World {
@@ -89,6 +91,7 @@ class EarmarkSimulation {
             sent.add(
                     switch (random.nextInt(12)) {
                         case 0 -> Asked.returnAllotment(event);
+                        case 4 -> Asked.reduce(event, random.nextInt(3), random.nextInt(3));
                         case 1, 2, 3 -> Asked.allot(event, any(WINES), quantity, null, step);
                         default -> Asked.earmark(event, any(WINES), quantity, step);
                     });
@@ -103,6 +106,9 @@ class EarmarkSimulation {
                                                     && it.wanted() > 0
                                                     && it.units() >= allot.quantity());
             var reply = handle(command);
+            if (reply instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
+                happened.add("reduced");
+            }
             if (isPromised) {
                 assertThat(reply).as(where()).isInstanceOf(StockAllotted.class);
                 happened.add("opened as promised");

@@ -10,6 +10,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
@@ -19,6 +20,7 @@ import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
@@ -77,6 +79,7 @@ final class NaiveStock {
                     case EarmarkStock _ ->
                             throw new IllegalArgumentException("see EarmarkSimulation");
                     case AllotStock allot -> allot(allot);
+                    case ReduceAllotment reduce -> reduce(reduce);
                     case ReturnAllotment giveBack -> giveBack(giveBack);
                 };
         serveLines(now);
@@ -151,6 +154,8 @@ final class NaiveStock {
     private int rest(Event event) {
         return event.isOpen()
                 ? event.quantity
+                        - event.givenBack
+                        - event.writtenOff
                         - withOrders(event.wine, event.id, State.HELD)
                         - withOrders(event.wine, event.id, State.COMMITTED)
                 : 0;
@@ -208,7 +213,12 @@ final class NaiveStock {
             return no;
         }
         return event.isOpen() || command.equals(event.madeBy)
-                ? new StockAllotted(command.commandId(), event.id, event.quantity, command.price())
+                ? new StockAllotted(
+                        command.commandId(),
+                        event.id,
+                        event.quantity,
+                        command.price(),
+                        RememberedStocks.TITLE)
                 : rejected(command, 0);
     }
 
@@ -217,10 +227,31 @@ final class NaiveStock {
                 command.commandId(), command.eventId(), command.quantity(), available);
     }
 
+    private AllotmentReply reduce(ReduceAllotment command) {
+        var event = events.get(command.eventId());
+        if (event == null || !event.isOpen()) {
+            return new AllotmentReduced(command.commandId(), command.eventId(), 0);
+        }
+        writeOff(event, command.writtenOff());
+        while (event.givenBack < command.givenBack() && rest(event) > 0) {
+            event.givenBack++;
+        }
+        return new AllotmentReduced(
+                command.commandId(), event.id, event.givenBack + event.writtenOff);
+    }
+
+    private void writeOff(Event event, int inAll) {
+        while (event.writtenOff < inAll && rest(event) > 0) {
+            event.writtenOff++;
+            onHand.merge(event.wine, -1, Integer::sum);
+        }
+    }
+
     private AllotmentReply giveBack(ReturnAllotment command) {
         var event =
                 events.computeIfAbsent(command.eventId(), id -> new Event(id, NO_WINE, 0, null));
         if (event.isOpen()) {
+            writeOff(event, command.writtenOff() == null ? 0 : command.writtenOff());
             event.returned = rest(event);
         }
         return new AllotmentReturned(command.commandId(), event.id, event.returned);
@@ -337,6 +368,8 @@ final class NaiveStock {
         private final ProductId wine;
         private final @Nullable AllotStock madeBy;
         private int quantity;
+        private int givenBack;
+        private int writtenOff;
         private int returned;
 
         /// @param madeBy absent if the event ended before it requested units
@@ -403,7 +436,11 @@ final class NaiveStock {
                                 asked.orderId(),
                                 List.of(
                                         new PricedLine(
-                                                wine, RememberedStocks.NAME, price, quantity)),
+                                                wine,
+                                                RememberedStocks.NAME,
+                                                price,
+                                                quantity,
+                                                RememberedStocks.NAME_KO)),
                                 fromQueue,
                                 heldUntil);
                 case WAITING ->
@@ -413,7 +450,8 @@ final class NaiveStock {
                                 wine,
                                 RememberedStocks.NAME,
                                 position,
-                                asked.waitUntil());
+                                asked.waitUntil(),
+                                RememberedStocks.NAME_KO);
                 case REFUSED -> rejected(asked, reason, shortages());
                 case NONE, RELEASED, RETURNED -> rejected(asked, CancelReason.OVERDUE, List.of());
             };
@@ -423,7 +461,13 @@ final class NaiveStock {
         /// before it.
         private List<Shortage> shortages() {
             return reason == CancelReason.WAIT_EXPIRED || available < quantity
-                    ? List.of(new Shortage(wine, RememberedStocks.NAME, quantity, available))
+                    ? List.of(
+                            new Shortage(
+                                    wine,
+                                    RememberedStocks.NAME,
+                                    quantity,
+                                    available,
+                                    RememberedStocks.NAME_KO))
                     : List.of();
         }
 

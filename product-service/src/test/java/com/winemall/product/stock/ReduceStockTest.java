@@ -126,9 +126,9 @@ class ReduceStockTest {
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
     }
 
-    /// The event has sold them, and counts them as sold.
+    /// Otherwise anybody could buy them from the shelf while others wait in the queue of the event.
     @Test
-    void units_of_a_sale_event_go_to_the_stock() {
+    void units_of_a_sale_event_go_back_to_its_allotment() {
         var event = new EventId(new UUID(7, 7));
         var order = new OrderId(new UUID(1, 2));
         var line = new OrderLine(ALMAVIVA, 2);
@@ -139,8 +139,8 @@ class ReduceStockTest {
 
         handle(new ReduceStock(id(6), order, 6, List.of(left(ALMAVIVA, 1, 0))));
 
-        assertThat(stocks.allotted(ALMAVIVA)).isZero();
-        assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(1);
+        assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(1);
+        assertThat(stocks.stock(ALMAVIVA).available()).isZero();
     }
 
     @Test
@@ -162,6 +162,21 @@ class ReduceStockTest {
         assertThat(served()).containsExactly(first, second);
         handle(Asked.takeBack(ORDER, LINES));
         assertThat(served()).containsExactly(first, second, third);
+    }
+
+    @Test
+    void a_unit_that_was_written_off_is_restocked_once_when_it_comes_back() {
+        handle(Asked.commit(ORDER, LINES));
+        handle(reduce(6, left(ALMAVIVA, 2, 1)));
+        assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(2);
+
+        handle(reduce(7, left(ALMAVIVA, 2, 0)));
+        handle(reduce(6, left(ALMAVIVA, 2, 1)));
+        handle(reduce(7, left(ALMAVIVA, 2, 0)));
+
+        assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(3);
+        handle(Asked.takeBack(ORDER, LINES));
+        assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(5);
     }
 
     @Test

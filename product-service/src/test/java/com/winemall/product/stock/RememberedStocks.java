@@ -1,6 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent;
@@ -21,6 +22,8 @@ import java.util.function.Function;
 final class RememberedStocks {
 
     static final String NAME = "A wine";
+    static final String NAME_KO = "와인";
+    static final LocalizedText TITLE = new LocalizedText(NAME_KO, NAME);
     static final long PRICE = 30_000;
 
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
@@ -33,7 +36,7 @@ final class RememberedStocks {
     private final List<ProductEvent> events = new ArrayList<>();
 
     void put(ProductId wine, int onHand) {
-        stocks.put(wine, new Stock(wine, NAME, PRICE, onHand, 0, 0, 0, true, 0, 0, null));
+        stocks.put(wine, new Stock(wine, TITLE, PRICE, onHand, 0, 0, 0, true, 0, 0, null));
     }
 
     Stock stock(ProductId wine) {
@@ -120,7 +123,7 @@ final class RememberedStocks {
         var copy =
                 new Stock(
                         stock.productId(),
-                        stock.name(),
+                        stock.title(),
                         stock.price(),
                         stock.onHand(),
                         stock.held(),

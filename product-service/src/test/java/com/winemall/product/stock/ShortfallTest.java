@@ -64,7 +64,7 @@ class ShortfallTest {
                 batchOf(
                         new Stock(
                                 ALMAVIVA,
-                                "Almaviva",
+                                RememberedStocks.TITLE,
                                 1,
                                 2,
                                 0,
@@ -83,7 +83,18 @@ class ShortfallTest {
     @Test
     void changing_a_product_with_free_bottles_and_a_queue_is_no_shortfall() {
         var withQueue =
-                new Stock(ALMAVIVA, "Almaviva", 1, 2, 0, 1, 2, true, 1, 0, new Reorder(-1, 12));
+                new Stock(
+                        ALMAVIVA,
+                        RememberedStocks.TITLE,
+                        1,
+                        2,
+                        0,
+                        1,
+                        2,
+                        true,
+                        1,
+                        0,
+                        new Reorder(-1, 12));
 
         assertThat(reviewed(withQueue).shortfalls()).isEmpty();
     }
@@ -114,7 +125,18 @@ class ShortfallTest {
     @Test
     void a_queue_without_a_replenishment_is_a_shortfall() {
         var withQueue =
-                new Stock(ALMAVIVA, "Almaviva", 1, 0, 0, 1, 0, true, 1, 0, new Reorder(-1, 12));
+                new Stock(
+                        ALMAVIVA,
+                        RememberedStocks.TITLE,
+                        1,
+                        0,
+                        0,
+                        1,
+                        0,
+                        true,
+                        1,
+                        0,
+                        new Reorder(-1, 12));
 
         assertThat(reviewed(withQueue).shortfalls()).containsExactly(TWELVE_MORE);
     }
@@ -122,7 +144,19 @@ class ShortfallTest {
     @Test
     void only_the_missing_wines_of_an_order_are_a_shortfall() {
         var barolo = new ProductId(new UUID(0, 2));
-        var enough = new Stock(barolo, "Barolo", 1, 9, 0, 0, 0, true, 0, 0, new Reorder(-1, 7));
+        var enough =
+                new Stock(
+                        barolo,
+                        RememberedStocks.TITLE,
+                        1,
+                        9,
+                        0,
+                        0,
+                        0,
+                        true,
+                        0,
+                        0,
+                        new Reorder(-1, 7));
         var batch = batchOf(stockOf(0, new Reorder(-1, 12)), enough);
 
         batch.handle(
@@ -139,7 +173,7 @@ class ShortfallTest {
         var batch = batchAfterReserving(5, stockOf(5, null));
 
         assertThat(batch.events())
-                .containsExactly(new StockDepleted(ALMAVIVA, 1, "Almaviva", NOON));
+                .containsExactly(new StockDepleted(ALMAVIVA, 1, RememberedStocks.NAME, NOON));
         assertThat(batchAfterReserving(1, stockOf(0, null)).events()).isEmpty();
     }
 
@@ -160,7 +194,7 @@ class ShortfallTest {
     }
 
     private static Stock stockOf(int units, @Nullable Reorder reorder) {
-        return new Stock(ALMAVIVA, "Almaviva", 1, units, 0, 0, 0, true, 0, 0, reorder);
+        return new Stock(ALMAVIVA, RememberedStocks.TITLE, 1, units, 0, 0, 0, true, 0, 0, reorder);
     }
 
     private static ReserveStock reserve(int quantity, WhenOutOfStock whenOutOfStock) {

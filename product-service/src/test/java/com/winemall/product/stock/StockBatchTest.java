@@ -13,6 +13,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.product.StockCommand;
@@ -95,7 +96,12 @@ class StockBatchTest {
                         reserved(
                                 order(1),
                                 NOON.plus(HOLD),
-                                new PricedLine(ALMAVIVA, RememberedStocks.NAME, 9_000, 1)));
+                                new PricedLine(
+                                        ALMAVIVA,
+                                        RememberedStocks.NAME,
+                                        9_000,
+                                        1,
+                                        RememberedStocks.NAME_KO)));
         waitFor(order(2), units(ALMAVIVA, 2));
         receive(ALMAVIVA, 1);
         assertThat(reserve(order(3), agreed)).isInstanceOf(StockRejected.class);
@@ -392,6 +398,24 @@ class StockBatchTest {
         assertThat(extend(order(1), until.plusSeconds(1))).isInstanceOf(HoldNotExtended.class);
         now = until;
         assertThat(extend(order(1), until.plusSeconds(1))).isInstanceOf(HoldNotExtended.class);
+    }
+
+    @Test
+    void time_that_the_shop_has_granted_does_not_depend_on_the_queue() {
+        stocks.put(ALMAVIVA, 5);
+        reserve(order(1), units(ALMAVIVA, 4));
+        waitFor(order(2), units(ALMAVIVA, 4));
+        var granted =
+                new ExtendHold(
+                        new CommandId("granted"),
+                        order(1),
+                        List.of(units(ALMAVIVA, 4)),
+                        NOON.plus(HOLD.multipliedBy(2)),
+                        true);
+
+        var replies = stocks.inOneTransaction(now, batch -> List.of(batch.handle(granted)));
+
+        assertThat(replies).first().isInstanceOf(HoldExtended.class);
     }
 
     @Test
@@ -819,7 +843,13 @@ class StockBatchTest {
 
     private static StockAwaited awaited(OrderId order, int position) {
         return new StockAwaited(
-                reserveId(order), order, ALMAVIVA, RememberedStocks.NAME, position, WAIT_UNTIL);
+                reserveId(order),
+                order,
+                ALMAVIVA,
+                RememberedStocks.NAME,
+                position,
+                WAIT_UNTIL,
+                RememberedStocks.NAME_KO);
     }
 
     private static StockDepleted depleted(long version, Instant at) {
@@ -827,14 +857,21 @@ class StockBatchTest {
     }
 
     private static StockReplenished replenished(long version, int available, Instant at) {
-        return new StockReplenished(ALMAVIVA, version, RememberedStocks.NAME, available, at);
+        return new StockReplenished(
+                ALMAVIVA, version, RememberedStocks.NAME, available, at, RememberedStocks.NAME_KO);
     }
 
     private static Shortage shortage(ProductId wine, int requested, int available) {
-        return new Shortage(wine, RememberedStocks.NAME, requested, available);
+        return new Shortage(
+                wine, RememberedStocks.NAME, requested, available, RememberedStocks.NAME_KO);
     }
 
     private static PricedLine line(ProductId wine, int quantity) {
-        return new PricedLine(wine, RememberedStocks.NAME, RememberedStocks.PRICE, quantity);
+        return new PricedLine(
+                wine,
+                RememberedStocks.NAME,
+                RememberedStocks.PRICE,
+                quantity,
+                RememberedStocks.NAME_KO);
     }
 }

@@ -1,19 +1,23 @@
 package com.winemall.user.identity;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.settings.ProviderStatus;
 import java.util.Map;
 
 /// An agency that identifies people by their phone or a certificate.
 public interface AdultCheck {
 
     /// Returns the parameters that the member's browser needs to open the agency's window. They are
-    /// empty in the local mall, where a page of the shop replaces that window.
+    /// empty for the simulator, where a page of the shop replaces that window.
     Map<String, String> window(CustomerId member);
 
     /// Answers within seconds.
     ///
     /// @param token that the agency gave the member's browser
     Answer identify(CustomerId member, String token);
+
+    /// Tests the connection to the agency and the shop's key, without identifying a person.
+    ProviderStatus probe();
 
     sealed interface Answer {
 

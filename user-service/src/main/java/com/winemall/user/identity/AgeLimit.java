@@ -1,20 +1,17 @@
 package com.winemall.user.identity;
 
+import com.winemall.settings.CurrentSettings;
 import java.time.Instant;
-import java.time.ZoneId;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.stereotype.Component;
 
 /// Korea's Youth Protection Act, article 2(1): wine may be sold from 1 January of the year in which
-/// a person turns 19. The birthday does not matter.
-///
-/// @param zone the time zone in which the current year is determined
-@ConfigurationProperties("winemall.shop")
-record AgeLimit(@DefaultValue("Asia/Seoul") ZoneId zone) {
+/// a person turns 19. The birthday does not matter. The year is that of the shop's time zone.
+@Component
+record AgeLimit(CurrentSettings settings) {
 
     private static final int YEARS = 19;
 
     int latestYearOfBirth(Instant now) {
-        return now.atZone(zone).getYear() - YEARS;
+        return now.atZone(settings.get().zone()).getYear() - YEARS;
     }
 }

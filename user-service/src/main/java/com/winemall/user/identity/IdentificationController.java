@@ -39,7 +39,7 @@ class IdentificationController {
     @GetMapping("/api/users/me/identification")
     IdentificationWindow window(Caller caller) {
         return agency.map(it -> new IdentificationWindow(it.window(caller.id())))
-                .orElseThrow(IdentificationController::unavailable);
+                .orElseThrow(IdentificationController::noAgency);
     }
 
     /// There is no transaction here, so that no database connection is held while the agency is
@@ -48,7 +48,7 @@ class IdentificationController {
     @PostMapping("/api/users/me/identification")
     Profile identify(Caller caller, @Valid @RequestBody Identification body) {
         var answer =
-                agency.orElseThrow(IdentificationController::unavailable)
+                agency.orElseThrow(IdentificationController::noAgency)
                         .identify(caller.id(), body.token().value());
         return switch (answer) {
             case AdultCheck.Answer.Identified(var person, var yearOfBirth) -> {
@@ -67,6 +67,12 @@ class IdentificationController {
                             "This certificate does not give us the connecting information (CI). Choose another one, such as PASS, or ask the shop");
             case AdultCheck.Answer.NoAnswer _ -> throw unavailable();
         };
+    }
+
+    private static ProblemException noAgency() {
+        return new ProblemException(
+                CommonProblem.SERVICE_UNAVAILABLE,
+                "The merchant has not set up an identification agency");
     }
 
     private static ProblemException unavailable() {

@@ -2,6 +2,9 @@ package com.winemall.user.identity;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.ProviderStatus;
+import com.winemall.settings.ProviderStatus.State;
+import com.winemall.settings.Providers;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.HttpTimeouts;
@@ -26,7 +29,7 @@ import org.springframework.web.client.RestClientException;
 /// member cannot use another member's verification. KCP allows ids of at most 40 letters and
 /// digits.
 @Component
-@ConditionalOnProperty(name = "winemall.identification.agency", havingValue = "PORTONE")
+@ConditionalOnProperty(name = Providers.IDENTIFICATION, havingValue = "PORTONE")
 class PortOneAdultCheck implements AdultCheck {
 
     private static final Logger log = LoggerFactory.getLogger(PortOneAdultCheck.class);
@@ -80,11 +83,7 @@ class PortOneAdultCheck implements AdultCheck {
             return new Answer.UnknownToken();
         }
         try {
-            var verification =
-                    http.get()
-                            .uri("/identity-verifications/{id}?storeId={storeId}", token, storeId)
-                            .retrieve()
-                            .body(Verification.class);
+            var verification = find(token);
             return verification == null ? new Answer.NoAnswer() : answer(verification);
         } catch (HttpClientErrorException.NotFound _) {
             return new Answer.UnknownToken();
@@ -94,6 +93,33 @@ class PortOneAdultCheck implements AdultCheck {
                     .log("identification agency did not answer");
             return new Answer.NoAnswer();
         }
+    }
+
+    /// Asks for a verification that does not exist. PortOne says so only to a caller whose key it
+    /// accepts.
+    @Override
+    public ProviderStatus probe() {
+        try {
+            find(ids.next().toString().replace("-", ""));
+            return status(State.WORKS, null);
+        } catch (HttpClientErrorException.NotFound _) {
+            return status(State.WORKS, null);
+        } catch (HttpClientErrorException.Unauthorized | HttpClientErrorException.Forbidden e) {
+            return status(State.KEY_REFUSED, "HTTP " + e.getStatusCode().value());
+        } catch (RestClientException e) {
+            return status(State.NO_ANSWER, e.getMostSpecificCause().getClass().getSimpleName());
+        }
+    }
+
+    private static ProviderStatus status(State state, @Nullable String detail) {
+        return new ProviderStatus(Providers.Identification.PORTONE.name(), state, detail);
+    }
+
+    private @Nullable Verification find(String id) {
+        return http.get()
+                .uri("/identity-verifications/{id}?storeId={storeId}", id, storeId)
+                .retrieve()
+                .body(Verification.class);
     }
 
     private static Answer answer(Verification verification) {
@@ -122,8 +148,8 @@ class PortOneAdultCheck implements AdultCheck {
     }
 
     /// Settings for PortOne's identity verification. The values without a default come from
-    /// PortOne's console. With `winemall.identification.agency=PORTONE`, the service does not start
-    /// without them.
+    /// PortOne's console. If PortOne is the agency, the service does not start without them. The
+    /// store's id and the secret default to those of the payments, see `application.yaml`.
     ///
     /// @param timeLimit for one call
     @ConfigurationProperties("winemall.identification.portone")

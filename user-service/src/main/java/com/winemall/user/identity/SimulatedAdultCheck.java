@@ -1,22 +1,18 @@
 package com.winemall.user.identity;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.settings.ProviderStatus;
+import com.winemall.settings.Providers;
 import com.winemall.starter.FreshIds;
-import com.winemall.starter.secret.LocalMall;
 import java.time.Clock;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /// Takes the answer from the token. An adult is as young as the law allows, a minor one year
 /// younger.
 @Component
-@Profile(LocalMall.PROFILE)
-@ConditionalOnProperty(
-        name = "winemall.identification.agency",
-        havingValue = "SIMULATOR",
-        matchIfMissing = true)
+@ConditionalOnProperty(name = Providers.IDENTIFICATION, havingValue = "SIMULATOR")
 class SimulatedAdultCheck implements AdultCheck {
 
     private static final String ADULT = "tok_adult";
@@ -34,6 +30,12 @@ class SimulatedAdultCheck implements AdultCheck {
     @Override
     public Map<String, String> window(CustomerId member) {
         return Map.of();
+    }
+
+    @Override
+    public ProviderStatus probe() {
+        return new ProviderStatus(
+                Providers.Identification.SIMULATOR.name(), ProviderStatus.State.WORKS, null);
     }
 
     @Override

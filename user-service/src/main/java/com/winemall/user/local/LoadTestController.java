@@ -1,7 +1,7 @@
 package com.winemall.user.local;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.starter.secret.LocalMall;
+import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.EmailAddress;

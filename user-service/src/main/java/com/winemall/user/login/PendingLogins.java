@@ -65,7 +65,7 @@ class PendingLogins {
     static ProblemException notBegun() {
         return new ProblemException(
                 UserProblem.PROVIDER_LOGIN_FAILED,
-                "This browser has not begun this login, or too long ago; begin it again");
+                "This login was not started in this browser, or has expired; begin it again");
     }
 
     @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")

@@ -115,7 +115,13 @@ class ProviderController {
             HttpServletRequest request,
             HttpServletResponse response) {
         var email = new EmailAddress(body.email());
-        var tokens = handler.signUp(pendingToken(request), email, body.name(), body.locale());
+        var tokens =
+                handler.signUp(
+                        pendingToken(request),
+                        email,
+                        body.name(),
+                        body.locale(),
+                        Boolean.TRUE.equals(body.advertising()));
         logIn(request, response, tokens);
     }
 
@@ -186,7 +192,8 @@ class ProviderController {
     record ProviderSignUp(
             @NotNull @MailAddress String email,
             @NotNull @PersonName String name,
-            @NotNull Language locale) {}
+            @NotNull Language locale,
+            @Nullable Boolean advertising) {}
 
     record AccountToLink(
             @NotNull @Size(min = 1, max = 254) String email,

@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Sha256;
+import com.winemall.user.member.LeaveListener;
 import com.winemall.user.member.Member;
 import com.winemall.user.oidc.Identity;
 import java.time.Clock;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -19,7 +21,7 @@ import org.springframework.stereotype.Component;
 /// because a stranger may have made it, with a stolen password or by signing up with the member's
 /// address.
 @Component
-class ProviderLinks {
+class ProviderLinks implements LeaveListener {
 
     private static final String IN_FORCE =
             """
@@ -62,31 +64,65 @@ class ProviderLinks {
                 .list();
     }
 
-    /// Replaces an earlier link of the identity.
+    /// Replaces an earlier link of the identity. If the provider was still to be told about the end
+    /// of that link, it is no longer told, because it would end the new one.
     void add(Identity identity, Member member) {
+        jdbc.sql("delete from provider_unlink where issuer = ? and subject = ?")
+                .params(identity.issuer(), identity.subject())
+                .update();
         jdbc.sql(
                         """
                         insert into provider_link
-                            (issuer, subject, provider, customer_id, password_digest, linked_at)
-                        values (:issuer, :subject, :provider, :customer, :digest, :now)
+                            (issuer, subject, provider, customer_id, password_digest, linked_at,
+                                 sealed_token)
+                        values (:issuer, :subject, :provider, :customer, :digest, :now, :token)
                         on conflict (issuer, subject) do update
                         set provider = excluded.provider,
                             customer_id = excluded.customer_id,
                             password_digest = excluded.password_digest,
-                            linked_at = excluded.linked_at
+                            linked_at = excluded.linked_at, sealed_token = excluded.sealed_token
                         """)
                 .param("issuer", identity.issuer())
                 .param("subject", identity.subject())
                 .param("provider", identity.provider())
                 .param("customer", member.id().value())
+                .param("token", identity.sealedToken())
                 .param("digest", Sha256.of(member.passwordHash()))
                 .param("now", utc(clock.instant()))
                 .update();
     }
 
-    void delete(CustomerId member, String provider) {
-        jdbc.sql("delete from provider_link where customer_id = ? and provider = ?")
-                .params(member.value(), provider)
+    /// Stores the token of a login, because that of an earlier login may expire.
+    void renewToken(Identity identity) {
+        if (identity.sealedToken() != null) {
+            jdbc.sql("update provider_link set sealed_token = ? where issuer = ? and subject = ?")
+                    .params(identity.sealedToken(), identity.issuer(), identity.subject())
+                    .update();
+        }
+    }
+
+    @Override
+    public void leaving(CustomerId member) {
+        delete(member, null);
+    }
+
+    /// Deletes links, and leaves it to [UnlinkCalls] to end them at their providers.
+    ///
+    /// @param provider null for all
+    void delete(CustomerId member, @Nullable String provider) {
+        jdbc.sql(
+                        """
+                        with deleted as (
+                            delete from provider_link
+                            where customer_id = :member and provider = coalesce(:provider::text, provider)
+                            returning issuer, subject, provider, sealed_token)
+                        insert into provider_unlink (issuer, subject, provider, sealed_token, requested_at, due_at)
+                        select issuer, subject, provider, sealed_token, :now, :now from deleted
+                        on conflict (issuer, subject) do nothing
+                        """)
+                .param("member", member.value())
+                .param("provider", provider)
+                .param("now", utc(clock.instant()))
                 .update();
     }
 

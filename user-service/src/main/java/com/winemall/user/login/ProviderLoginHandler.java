@@ -22,7 +22,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Issues tokens for an identity at a provider. An identity gets into an existing account only by
-/// that account's password, never by its address.
+/// that account's password, never by its address. The exception is an imported account that has not
+/// been claimed, and so has no password.
 @Component
 @Transactional
 class ProviderLoginHandler {
@@ -64,7 +65,10 @@ class ProviderLoginHandler {
                 .flatMap(members::findLockedById)
                 // The link may have ended while this transaction waited for the lock.
                 .filter(member -> links.memberOf(identity).equals(Optional.of(member.id().value())))
-                .map(member -> open(member, identity));
+                .map(member -> {
+                    links.renewToken(identity);
+                    return open(member, identity);
+                });
     }
 
     /// Whether the identity seems to have an account, because it was linked before or its address
@@ -72,17 +76,21 @@ class ProviderLoginHandler {
     /// out who is a member.
     boolean hasAccount(Identity identity) {
         return links.wasLinked(identity)
-                || confirmedKey(identity).flatMap(members::findByEmailKey).isPresent();
+                || confirmedKey(identity)
+                        .flatMap(members::findByEmailKey)
+                        .filter(member -> !member.isUnclaimed())
+                        .isPresent();
     }
 
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `EMAIL_TAKEN`
-    TokenPair signUp(Secret token, EmailAddress email, String name, Language language) {
+    TokenPair signUp(
+            Secret token, EmailAddress email, String name, Language language, boolean advertising) {
         var identity = pending.take(token, Identity.class);
         if (links.memberOf(identity).isPresent()) {
             throw PendingLogins.notBegun();
         }
         boolean confirmed = confirmedKey(identity).equals(Optional.of(email.key()));
-        return link(signUp.handle(email, confirmed, name, language), identity);
+        return link(signUp.handle(email, confirmed, name, language, advertising), identity);
     }
 
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `PASSWORD_REQUIRED`
@@ -91,7 +99,7 @@ class ProviderLoginHandler {
         return link(verifier.lock(verified), identity);
     }
 
-    /// Also ends the logins that began at the provider.
+    /// Also ends the logins that began at the provider, and the link that the provider keeps.
     void unlink(VerifiedPassword verified, String provider) {
         var member = verifier.lock(verified);
         links.delete(member.id(), provider);

@@ -138,10 +138,13 @@ class ConfirmEmailHandler {
         } else if (member.emailConfirmed() && changed) {
             mailboxes.add(new EmailAddress(member.email()));
         }
+        var membershipBefore = member.membership();
         member.confirmEmail(email, clock.instant());
         EmailTaken.ifRefused(() -> members.saveAndFlush(member));
         if (changed) {
             tokens.deleteAll(member.id());
+        }
+        if (changed || !member.membership().equals(membershipBefore)) {
             events.publishChange(member);
         }
         log.atInfo()

@@ -2,6 +2,7 @@ package com.winemall.user.member;
 
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import java.util.Map;
 import java.util.Set;
 import org.postgresql.util.PSQLException;
 import org.springframework.dao.DuplicateKeyException;
@@ -13,8 +14,20 @@ public final class EmailTaken extends ProblemException {
     private static final Set<String> CONSTRAINTS =
             Set.of("member_email_once", "member_mailbox_once");
 
+    private static final String DETAIL = "Log in, or use another address";
+
     EmailTaken() {
-        super(UserProblem.EMAIL_TAKEN, "Log in, or use another address");
+        super(UserProblem.EMAIL_TAKEN, DETAIL);
+    }
+
+    /// The client is told if the account is unclaimed, so that it can offer the link to claim it.
+    EmailTaken(Member holder) {
+        super(
+                UserProblem.EMAIL_TAKEN,
+                holder.isUnclaimed()
+                        ? "The shop has prepared an account for this address; ask for the link to claim it"
+                        : DETAIL,
+                holder.isUnclaimed() ? Map.of("unclaimed", true) : Map.of());
     }
 
     /// Runs a write of members, and throws this exception if a constraint refuses an address.

@@ -94,7 +94,8 @@ public class EmailTokens {
     /// What a link does.
     public enum Purpose {
         CONFIRM_EMAIL(Duration.ofDays(1)),
-        RESET_PASSWORD(Duration.ofHours(1));
+        RESET_PASSWORD(Duration.ofHours(1)),
+        CLAIM_ACCOUNT(Duration.ofDays(7));
 
         private final Duration lifetime;
 

@@ -1,19 +1,22 @@
 package com.winemall.user.member;
 
 import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.bytes;
 
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Mailboxes that accounts had and gave up, as keyed hashes. A new account with one of them cannot
-/// take part in sales and campaigns that are already open.
+/// take part in sales and campaigns that are already open, and an import does not bring them back.
 @Component
-class FormerMailboxes {
+public class FormerMailboxes {
 
     /// How long a mailbox is remembered. It is longer than any sale or campaign.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
@@ -42,10 +45,19 @@ class FormerMailboxes {
     }
 
     boolean include(EmailAddress email) {
-        return jdbc.sql("select exists (select from former_mailbox where mailbox_hash = :hash)")
-                .param("hash", hash(email))
-                .query(Boolean.class)
-                .single();
+        return !among(List.of(email)).isEmpty();
+    }
+
+    /// Returns those of the addresses whose mailboxes are remembered.
+    public Set<EmailAddress> among(List<EmailAddress> emails) {
+        return jdbc.sql(
+                        """
+                        select place from unnest(:hashes::bytea[]) with ordinality as asked (mailbox_hash, place)
+                        join former_mailbox using (mailbox_hash)
+                        """)
+                .param("hashes", bytes(emails, this::hash))
+                .query((row, _) -> emails.get(row.getInt("place") - 1))
+                .set();
     }
 
     @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")

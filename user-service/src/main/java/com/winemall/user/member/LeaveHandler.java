@@ -1,19 +1,22 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.session.Revocations;
 import java.time.Clock;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Deletes a member and all their logins. Their orders stay with order-service, under an id that no
-/// longer leads to a person.
+/// longer leads to a person. That service keeps their contact only while it may owe them money.
 @Component
 @Transactional
-class LeaveHandler {
+public class LeaveHandler {
 
     private static final Logger log = LoggerFactory.getLogger(LeaveHandler.class);
 
@@ -23,6 +26,7 @@ class LeaveHandler {
     private final FormerMailboxes mailboxes;
     private final MemberEvents events;
     private final Revocations revocations;
+    private final List<LeaveListener> listeners;
     private final Clock clock;
 
     LeaveHandler(
@@ -32,6 +36,7 @@ class LeaveHandler {
             FormerMailboxes mailboxes,
             MemberEvents events,
             Revocations revocations,
+            List<LeaveListener> listeners,
             Clock clock) {
         this.members = members;
         this.verifier = verifier;
@@ -39,21 +44,38 @@ class LeaveHandler {
         this.mailboxes = mailboxes;
         this.events = events;
         this.revocations = revocations;
+        this.listeners = listeners;
         this.clock = clock;
     }
 
     /// @throws ProblemException `LAST_ADMINISTRATOR`
     void handle(VerifiedPassword verified) {
         administrators.lock();
-        var member = verifier.lock(verified);
+        delete(verifier.lock(verified));
+    }
+
+    /// Deletes an account that its owner had deleted before the database went back in time.
+    ///
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    void deleteAgain(CustomerId id) {
+        administrators.lock();
+        members.findLockedById(id.value()).ifPresent(this::delete);
+    }
+
+    /// @param member locked; after [Administrators#lock()] if it may be an administrator
+    /// @throws ProblemException `LAST_ADMINISTRATOR`
+    public void delete(Member member) {
         administrators.requireAnother(member);
         long lastVersion = member.version() + 1;
-        if (member.emailConfirmed()) {
+        // The address of an unclaimed account is remembered so that it is not imported again.
+        if (member.emailConfirmed() || member.isUnclaimed()) {
             mailboxes.add(new EmailAddress(member.email()));
         }
         revocations.revoke(member.id(), member.version());
+        listeners.forEach(listener -> listener.leaving(member.id()));
         members.delete(member);
-        events.publish(new CustomerLeft(member.id(), lastVersion, clock.instant()));
+        var contact = new Contact(member.email(), member.name(), member.locale().code());
+        events.publish(new CustomerLeft(member.id(), lastVersion, clock.instant(), contact));
         log.atInfo().addKeyValue("customerId", member.id()).log("member left");
     }
 }

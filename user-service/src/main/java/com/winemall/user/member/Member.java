@@ -1,11 +1,15 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.Membership;
 import com.winemall.starter.jpa.EntityWithAssignedId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
 import com.winemall.user.password.Passwords;
+import com.winemall.user.secret.RandomToken;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -13,14 +17,22 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Version;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A member of the shop. A member is changed only while [Members#findLockedById] locks the row,
 /// which is deleted when the member leaves.
 @Entity
 public final class Member extends EntityWithAssignedId<UUID> {
+
+    /// A member's groups are in each access token, which has to fit into a cookie.
+    public static final int GROUPS_MAX = 20;
+
+    /// The longest note, in characters.
+    public static final int NOTE_LENGTH_MAX = 2_000;
 
     private static final long FIRST_VERSION = 1;
 
@@ -67,6 +79,22 @@ public final class Member extends EntityWithAssignedId<UUID> {
     /// It is written only by SQL, when the same person is identified with another account.
     @Column(insertable = false, updatable = false)
     private @Nullable Instant periodUntil;
+
+    private UUID[] groupIds = {};
+
+    /// What staff have noted about the customer.
+    private @Nullable String note;
+
+    private @Nullable Instant importedAt;
+    private boolean unclaimed;
+    private @Nullable Boolean advertisingAgreed;
+    private @Nullable Instant advertisingDecidedAt;
+
+    @Enumerated(EnumType.STRING)
+    private AdvertisingChoice.@Nullable Source advertisingSource;
+
+    /// It is made with the first decision and never changes, so that links in old mails work.
+    private @Nullable String unsubscribeToken;
 
     /// Hibernate increments it when it flushes a change. Consumers of this member's events ignore
     /// an event with an older version.
@@ -168,8 +196,103 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return createdAt;
     }
 
+    public List<CustomerGroupId> groups() {
+        return Stream.of(groupIds).map(CustomerGroupId::new).toList();
+    }
+
+    public @Nullable String note() {
+        return note;
+    }
+
+    /// Returns when the account was created from the merchant's file, or null if it was not.
+    public @Nullable Instant importedAt() {
+        return importedAt;
+    }
+
+    /// Whether the account was imported, and its owner has not claimed it. An instance of the
+    /// version before may have set a password without clearing the mark.
+    public boolean isUnclaimed() {
+        return unclaimed && !hasPassword();
+    }
+
+    /// Returns the latest decision about advertising, or null if there has been none.
+    public @Nullable AdvertisingChoice advertising() {
+        return advertisingAgreed == null
+                ? null
+                : new AdvertisingChoice(
+                        advertisingAgreed,
+                        Objects.requireNonNull(advertisingDecidedAt),
+                        Objects.requireNonNull(advertisingSource));
+    }
+
+    /// Whether the latest decision is a consent. It may still wait for a confirmed address.
+    public boolean agreesToAdvertising() {
+        return Boolean.TRUE.equals(advertisingAgreed);
+    }
+
+    /// Leaves out a decision that a stranger may have made with this address.
+    public Membership membership() {
+        var choice = advertising();
+        var decision =
+                choice == null || (choice.needsConfirmedAddress() && !emailConfirmed)
+                        ? null
+                        : new AdvertisingDecision(
+                                choice.agreed(),
+                                choice.decidedAt(),
+                                choice.source() == AdvertisingChoice.Source.IMPORT,
+                                Objects.requireNonNull(unsubscribeToken));
+        return new Membership(groups(), isUnclaimed(), decision);
+    }
+
+    /// Marks a new member as an imported account, which nobody can use until it is claimed.
+    void markImported() {
+        importedAt = createdAt;
+        unclaimed = true;
+    }
+
+    void claim() {
+        unclaimed = false;
+    }
+
+    public boolean canJoin(CustomerGroupId group) {
+        return groupIds.length < GROUPS_MAX || groups().contains(group);
+    }
+
+    /// The caller must have checked [#canJoin].
+    ///
+    /// @return whether the member was not in the group
+    public boolean join(CustomerGroupId group) {
+        if (groups().contains(group)) {
+            return false;
+        }
+        groupIds =
+                Stream.concat(Stream.of(groupIds), Stream.of(group.value())).toArray(UUID[]::new);
+        return true;
+    }
+
+    /// @return whether the member was in the group
+    public boolean leave(CustomerGroupId group) {
+        int before = groupIds.length;
+        groupIds = Stream.of(groupIds).filter(it -> !it.equals(group.value())).toArray(UUID[]::new);
+        return groupIds.length < before;
+    }
+
+    public void changeNote(@Nullable String newNote) {
+        note = newNote;
+    }
+
+    /// [AdvertisingConsents#record] has to add the decision to the history.
+    public void decide(AdvertisingChoice choice) {
+        advertisingAgreed = choice.agreed();
+        advertisingDecidedAt = choice.decidedAt();
+        advertisingSource = choice.source();
+        if (unsubscribeToken == null) {
+            unsubscribeToken = RandomToken.next().value();
+        }
+    }
+
     /// @return whether a value changed
-    boolean changeProfile(String newName, Language newLocale) {
+    public boolean changeProfile(String newName, Language newLocale) {
         if (name.equals(newName) && locale == newLocale) {
             return false;
         }
@@ -197,6 +320,14 @@ public final class Member extends EntityWithAssignedId<UUID> {
 
     /// @param confirmed replaces the current address if it is another one
     void confirmEmail(EmailAddress confirmed, Instant now) {
+        var choice = advertising();
+        if (!emailConfirmed
+                && choice != null
+                && choice.agreed()
+                && choice.needsConfirmedAddress()) {
+            // The consent takes effect now, and its two years begin.
+            advertisingDecidedAt = now;
+        }
         confirmedAt = emailConfirmed ? confirmedAt : now;
         email = confirmed.value();
         emailConfirmed = true;

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,6 +62,7 @@ class MemberController {
     private final RegisterMembersHandler registerMembers;
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
+    private final AdvertisingConsents consents;
     private final LeaveHandler leave;
     private final PasswordVerifier verifier;
     private final Passwords passwords;
@@ -74,6 +76,7 @@ class MemberController {
             RegisterMembersHandler registerMembers,
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
+            AdvertisingConsents consents,
             LeaveHandler leave,
             PasswordVerifier verifier,
             Passwords passwords,
@@ -85,6 +88,7 @@ class MemberController {
         this.registerMembers = registerMembers;
         this.updateProfile = updateProfile;
         this.confirmEmail = confirmEmail;
+        this.consents = consents;
         this.leave = leave;
         this.verifier = verifier;
         this.passwords = passwords;
@@ -106,17 +110,15 @@ class MemberController {
     ResponseEntity<?> signUp(@Valid @RequestBody SignUp body, HttpServletRequest request) {
         var email = new EmailAddress(body.email());
         proofs.require(email, body.proof());
-        var hash =
-                members.findByEmailKey(email.key()).isPresent()
-                        ? null
-                        : passwords.hash(body.password());
+        var holder = members.findByEmailKey(email.key());
+        var hash = holder.isPresent() ? null : passwords.hash(body.password());
         return idempotency.once(
                 null,
                 request,
                 body.fingerprint(passwords),
                 () -> {
                     if (hash == null) {
-                        throw new EmailTaken();
+                        throw new EmailTaken(holder.orElseThrow());
                     }
                     return register(
                             new NewMember(
@@ -125,12 +127,14 @@ class MemberController {
                                     hash,
                                     body.language(),
                                     Role.CUSTOMER,
-                                    false));
+                                    false),
+                            Boolean.TRUE.equals(body.advertising()));
                 });
     }
 
-    private ResponseEntity<?> register(NewMember wanted) {
+    private ResponseEntity<?> register(NewMember wanted, boolean advertising) {
         var member = registerMembers.handle(wanted);
+        consents.decide(member, advertising, AdvertisingChoice.Source.SIGN_UP);
         confirmEmail.request(member, wanted.email());
         log.atInfo().addKeyValue("customerId", member.id()).log("member registered");
         return ResponseEntity.created(URI.create("/api/users/" + member.id()))
@@ -269,12 +273,14 @@ class MemberController {
     record Leave(@NotNull @PasswordLength(min = 1) Secret password) {}
 
     /// @param proof of work, if the shop has asked for one
+    /// @param advertising true if the person has ticked the separate consent to advertising
     record SignUp(
             @NotNull @MailAddress String email,
             @NotNull @PasswordLength Secret password,
             @NotNull @PersonName String name,
             @Nullable Language locale,
-            @Nullable @Size(max = 1_000) String proof) {
+            @Nullable @Size(max = 1_000) String proof,
+            @Nullable Boolean advertising) {
 
         Language language() {
             return Objects.requireNonNullElse(locale, Language.KOREAN);
@@ -284,11 +290,21 @@ class MemberController {
         /// the password.
         Map<String, String> fingerprint(Passwords passwords) {
             var passwordHash = passwords.fingerprint(password);
-            return Map.of(
-                    "email", email,
-                    "password", passwordHash,
-                    "name", name,
-                    "locale", language().code());
+            var fields =
+                    new TreeMap<>(
+                            Map.of(
+                                    "email",
+                                    email,
+                                    "password",
+                                    passwordHash,
+                                    "name",
+                                    name,
+                                    "locale",
+                                    language().code()));
+            if (Boolean.TRUE.equals(advertising)) {
+                fields.put("advertising", "true");
+            }
+            return fields;
         }
     }
 }

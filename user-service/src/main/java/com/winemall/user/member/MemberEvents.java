@@ -7,6 +7,7 @@ import com.winemall.starter.FreshIds;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
+import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -15,29 +16,42 @@ import org.springframework.stereotype.Component;
 public class MemberEvents {
 
     private final Outbox outbox;
+    private final MemberChanges published;
     private final FreshIds ids;
     private final Clock clock;
 
-    MemberEvents(Outbox outbox, FreshIds ids, Clock clock) {
+    MemberEvents(Outbox outbox, MemberChanges published, FreshIds ids, Clock clock) {
         this.outbox = outbox;
+        this.published = published;
         this.ids = ids;
         this.clock = clock;
     }
 
     /// @param changes each made a new version of its member
     void publish(UserEvent... changes) {
+        published.note(Stream.of(changes).map(UserEvent::customerId).toList());
         outbox.add(Stream.of(changes).map(change -> outgoing(change)).toList());
     }
 
     void publishChange(Member member) {
+        publishChanges(List.of(member));
+    }
+
+    /// @param members flushed, so that they have their new versions
+    public void publishChanges(List<Member> members) {
+        var now = clock.instant();
         publish(
-                new CustomerChanged(
-                        member.id(),
-                        member.version(),
-                        member.email(),
-                        member.name(),
-                        member.locale().code(),
-                        clock.instant()));
+                members.stream()
+                        .map(member ->
+                                new CustomerChanged(
+                                        member.id(),
+                                        member.version(),
+                                        member.email(),
+                                        member.name(),
+                                        member.locale().code(),
+                                        now,
+                                        member.membership()))
+                        .toArray(UserEvent[]::new));
     }
 
     /// @param request does not change the member

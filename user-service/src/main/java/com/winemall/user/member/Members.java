@@ -12,6 +12,11 @@ import org.springframework.data.repository.Repository;
 /// The members. [RegisterMembersHandler] adds them.
 public interface Members extends Repository<Member, UUID> {
 
+    /// The SQL condition that a row of `member` may be sent advertising. It says the same as
+    /// [Member#membership].
+    String CONSENTS_TO_ADVERTISING =
+            "advertising_agreed and (email_confirmed or advertising_source = 'IMPORT')";
+
     /// This is a query, because `findById` would report a lost connection as a missing member.
     Optional<Member> findOneById(UUID id);
 
@@ -28,9 +33,24 @@ public interface Members extends Repository<Member, UUID> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<Member> findLockedByEmailKey(String key);
 
+    /// Locks the rows like [#findLockedById], in the order of their ids.
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    List<Member> findLockedByIdInOrderById(Collection<UUID> ids);
+
+    /// Locks the rows like [#findLockedById], in the order of their ids.
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    List<Member> findLockedByEmailKeyInOrderById(Collection<String> keys);
+
+    /// Locks the row like [#findLockedById].
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    Optional<Member> findLockedByUnsubscribeToken(String token);
+
     List<Member> findAllById(Iterable<UUID> ids);
 
     List<Member> findByIdInOrEmailKeyIn(Collection<UUID> ids, Collection<String> keys);
+
+    /// @param mailboxes each an [EmailAddress#mailbox()]
+    List<Member> findByConfirmedMailboxIn(Collection<String> mailboxes);
 
     boolean existsByRoleAndId(Role role, UUID id);
 

@@ -1,5 +1,7 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ReducedLine;
@@ -9,33 +11,35 @@ import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.tokens.Grade;
-import com.winemall.user.member.OrderUnits.Row;
+import com.winemall.user.member.OrderBottles.Row;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /// Keeps the grade of members up to date. A member is VIP while a single paid order has at least
-/// 100 units that were not cancelled or refunded. Units of several orders are not added up.
+/// 100 bottles that were not cancelled, refunded or charged back. Bottles of several orders are not
+/// added up.
 @Component
 class PaidOrderListener extends BatchListener<OrderEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(PaidOrderListener.class);
-    private static final int UNITS_MIN = 100;
 
     private final Members members;
-    private final OrderUnits orders;
+    private final OrderBottles orders;
     private final MemberEvents events;
     private final Clock clock;
 
-    PaidOrderListener(Members members, OrderUnits orders, MemberEvents events, Clock clock) {
+    PaidOrderListener(Members members, OrderBottles orders, MemberEvents events, Clock clock) {
         super(Topics.ORDER_EVENTS, "vip");
         this.members = members;
         this.orders = orders;
@@ -48,6 +52,7 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
         return type == OrderPaid.class
                 || type == OrderReduced.class
                 || type == OrderRefunded.class
+                || type == PaymentChargedBack.class
                 || type == OrderCancelRequested.class;
     }
 
@@ -66,27 +71,47 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
         }
     }
 
+    /// Makes up for lost events about an order, and grades its customer again.
+    ///
+    /// @param paidBy the customer, if the order makes them a VIP; else null
+    void correct(OrderId order, @Nullable CustomerId paidBy) {
+        orders.replace(
+                        new Row(
+                                order,
+                                paidBy,
+                                paidBy == null ? Bottles.NONE : new Bottles(Grade.VIP_BOTTLES_MIN)))
+                .flatMap(members::findLockedById)
+                .ifPresent(this::grade);
+    }
+
     private static Optional<Row> rowOf(OrderEvent event) {
         return switch (event) {
-            case OrderPaid paid when paid.units() >= UNITS_MIN ->
-                    Optional.of(new Row(paid.orderId(), paid.customerId(), paid.units()));
+            case OrderPaid paid
+                    when paid.bottles().count() >= Grade.VIP_BOTTLES_MIN && !isReplacement(paid) ->
+                    Optional.of(new Row(paid.orderId(), paid.customerId(), paid.bottles()));
             case OrderReduced reduced ->
                     Optional.of(
                             new Row(
                                     reduced.orderId(),
                                     null,
-                                    reduced.left().stream().mapToInt(ReducedLine::quantity).sum()));
+                                    Bottles.sum(reduced.left(), ReducedLine::bottles)));
             case OrderCancelRequested cancelled ->
-                    Optional.of(new Row(cancelled.orderId(), null, 0));
-            // Only a full refund counts here, because a partial refund of money removes no units.
+                    Optional.of(new Row(cancelled.orderId(), null, Bottles.NONE));
+            // Only a full refund counts here, because a partial refund of money removes no bottles.
             case OrderRefunded refunded when Boolean.TRUE.equals(refunded.inFull()) ->
-                    Optional.of(new Row(refunded.orderId(), null, 0));
+                    Optional.of(new Row(refunded.orderId(), null, Bottles.NONE));
+            case PaymentChargedBack lost when lost.inFull() ->
+                    Optional.of(new Row(lost.orderId(), null, Bottles.NONE));
             default -> Optional.empty();
         };
     }
 
+    private static boolean isReplacement(OrderPaid paid) {
+        return paid.purchase() != null && paid.purchase().replaces() != null;
+    }
+
     private void grade(Member member) {
-        var order = orders.withAtLeast(UNITS_MIN, member.id().value());
+        var order = orders.withAtLeast(Grade.VIP_BOTTLES_MIN, member.id().value());
         if (order.isPresent() && member.changeGrade(Grade.VIP)) {
             store(member, order.get());
         } else if (order.isEmpty() && member.changeGrade(Grade.STANDARD)) {

@@ -35,7 +35,11 @@ public @interface PersonName {
 
         @Override
         public boolean isValid(@Nullable String name, ConstraintValidatorContext context) {
-            return name == null || PRINTABLE.matcher(name).matches();
+            return name == null || isPrintable(name);
+        }
+
+        public static boolean isPrintable(String name) {
+            return PRINTABLE.matcher(name).matches();
         }
     }
 }

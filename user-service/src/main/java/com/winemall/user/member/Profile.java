@@ -1,14 +1,19 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The response about a member.
 ///
 /// @param passwordless true if the member has no password; else absent
+/// @param unclaimed true if the account was imported and its owner has not claimed it; else absent
+/// @param advertisingConsentAt absent unless the member agrees to advertising
+/// @param groups absent if the member is in none
 public record Profile(
         CustomerId id,
         String email,
@@ -19,9 +24,13 @@ public record Profile(
         boolean emailConfirmed,
         boolean adult,
         Instant createdAt,
-        @Nullable Boolean passwordless) {
+        @Nullable Boolean passwordless,
+        @Nullable Boolean unclaimed,
+        @Nullable Instant advertisingConsentAt,
+        @Nullable List<CustomerGroupId> groups) {
 
     public static Profile of(Member member) {
+        var choice = member.advertising();
         return new Profile(
                 member.id(),
                 member.email(),
@@ -32,6 +41,9 @@ public record Profile(
                 member.emailConfirmed(),
                 member.adult(),
                 member.createdAt(),
-                member.hasPassword() ? null : true);
+                member.hasPassword() ? null : true,
+                member.isUnclaimed() ? true : null,
+                choice != null && choice.agreed() ? choice.decidedAt() : null,
+                member.groups().isEmpty() ? null : member.groups());
     }
 }

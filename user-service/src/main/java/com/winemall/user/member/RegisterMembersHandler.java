@@ -37,7 +37,19 @@ public class RegisterMembersHandler {
     /// @throws EmailTaken if one of the addresses belongs to a member; then none is added
     public List<Member> handle(List<NewMember> wanted) {
         var now = clock.instant();
-        var added = wanted.stream().map(one -> new Member(ids.next(), one, now)).toList();
+        return add(wanted.stream().map(one -> new Member(ids.next(), one, now)).toList());
+    }
+
+    /// Returns an account that its owner has yet to claim. It is not stored until it is
+    /// [added][#add].
+    public Member imported(NewMember wanted) {
+        var member = new Member(ids.next(), wanted, clock.instant());
+        member.markImported();
+        return member;
+    }
+
+    /// @throws EmailTaken if one of the addresses belongs to a member; then none is added
+    public List<Member> add(List<Member> added) {
         claims.claimForSignUp(added);
         EmailTaken.ifRefused(() -> members.saveAllAndFlush(added));
         events.publish(
@@ -49,7 +61,8 @@ public class RegisterMembersHandler {
                                         member.email(),
                                         member.name(),
                                         member.locale().code(),
-                                        member.createdAt()))
+                                        member.createdAt(),
+                                        member.membership()))
                         .toArray(UserEvent[]::new));
         return added;
     }

@@ -36,6 +36,7 @@ class ResetPasswordController {
     private final Members members;
     private final EmailTokens tokens;
     private final MailboxQuota quota;
+    private final ClaimAccountHandler claimAccount;
     private final Passwords passwords;
     private final LoginAttempts attempts;
     private final Sessions sessions;
@@ -47,6 +48,7 @@ class ResetPasswordController {
             Members members,
             EmailTokens tokens,
             MailboxQuota quota,
+            ClaimAccountHandler claimAccount,
             Passwords passwords,
             LoginAttempts attempts,
             Sessions sessions,
@@ -56,6 +58,7 @@ class ResetPasswordController {
         this.members = members;
         this.tokens = tokens;
         this.quota = quota;
+        this.claimAccount = claimAccount;
         this.passwords = passwords;
         this.attempts = attempts;
         this.sessions = sessions;
@@ -75,7 +78,12 @@ class ResetPasswordController {
                 _ -> members.findByEmailKey(email.key()).ifPresent(this::sendLink));
     }
 
+    /// An unclaimed account has never had a password, so it gets the link that claims it.
     private void sendLink(Member member) {
+        if (member.isUnclaimed()) {
+            claimAccount.sendLink(member);
+            return;
+        }
         tokens.create(member.id(), Purpose.RESET_PASSWORD, member.email())
                 .filter(_ ->
                         member.emailConfirmed() || quota.take(new EmailAddress(member.email())))

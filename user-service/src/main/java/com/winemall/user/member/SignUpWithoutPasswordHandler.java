@@ -10,22 +10,55 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class SignUpWithoutPasswordHandler {
 
+    private final Members members;
     private final RegisterMembersHandler registerMembers;
     private final ConfirmEmailHandler confirmEmail;
+    private final ClaimAccountHandler claimAccount;
+    private final AdvertisingConsents consents;
     private final Passwords passwords;
 
     SignUpWithoutPasswordHandler(
+            Members members,
             RegisterMembersHandler registerMembers,
             ConfirmEmailHandler confirmEmail,
+            ClaimAccountHandler claimAccount,
+            AdvertisingConsents consents,
             Passwords passwords) {
+        this.members = members;
         this.registerMembers = registerMembers;
         this.confirmEmail = confirmEmail;
+        this.claimAccount = claimAccount;
+        this.consents = consents;
         this.passwords = passwords;
     }
 
+    /// An address that the provider has confirmed claims the imported account that has it, as the
+    /// link in a mail would.
+    ///
     /// @param confirmed false if the address has to be confirmed by a mail
+    /// @param advertising true if the person consents; false leaves an imported consent as it is
     /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
-    public Member handle(EmailAddress email, boolean confirmed, String name, Language language) {
+    public Member handle(
+            EmailAddress email,
+            boolean confirmed,
+            String name,
+            Language language,
+            boolean advertising) {
+        var member = members.findLockedByEmailKey(email.key()).orElse(null);
+        if (member == null) {
+            member = register(email, confirmed, name, language);
+        } else if (member.isUnclaimed() && confirmed) {
+            claimAccount.claim(member, name, language);
+        } else {
+            throw new EmailTaken(member);
+        }
+        if (advertising) {
+            consents.decide(member, true, AdvertisingChoice.Source.SIGN_UP);
+        }
+        return member;
+    }
+
+    private Member register(EmailAddress email, boolean confirmed, String name, Language language) {
         var member =
                 registerMembers.handle(
                         new NewMember(

@@ -7,13 +7,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param provider its id in the settings
 /// @param emailConfirmed whether the provider has verified the address, and is trusted to do so
+/// @param sealedToken the encrypted refresh token, if the provider needs it to end the link
 public record Identity(
         String provider,
         String issuer,
         String subject,
         @Nullable String name,
         @Nullable String email,
-        boolean emailConfirmed) {
+        boolean emailConfirmed,
+        @Nullable String sealedToken) {
 
     @Override
     public String toString() {

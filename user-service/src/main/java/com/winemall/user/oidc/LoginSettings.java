@@ -14,11 +14,13 @@ record LoginSettings(@DefaultValue Map<String, ProviderSettings> providers) {
     /// @param issuer has the discovery document under `/.well-known/openid-configuration`
     /// @param name on the button
     /// @param trustEmail whether the provider's `email_verified` replaces our confirmation mail
+    /// @param adminKey of a Kakao app, with which the shop ends the links of its members
     record ProviderSettings(
             @Nullable String clientId,
             @Nullable Secret clientSecret,
             @Nullable String issuer,
             @Nullable String name,
             @Nullable List<String> scopes,
-            @Nullable Boolean trustEmail) {}
+            @Nullable Boolean trustEmail,
+            @Nullable Secret adminKey) {}
 }

@@ -8,12 +8,14 @@ import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.RandomToken;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.ParameterizedTypeReference;
@@ -29,6 +31,7 @@ import org.springframework.security.oauth2.client.registration.ClientRegistratio
 import org.springframework.security.oauth2.client.registration.ClientRegistrations;
 import org.springframework.security.oauth2.client.userinfo.DefaultOAuth2UserService;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.OAuth2RefreshToken;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationExchange;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResponse;
@@ -44,7 +47,7 @@ import org.springframework.web.client.RestTemplate;
 
 /// The authorization code flow at one provider. Spring Security checks the state, the ID token's
 /// signature, issuer, audience, times and nonce, and that the user info is about the same person.
-/// The provider's tokens are not kept.
+/// Of the provider's tokens, only the one that [Unlinker] needs is kept.
 public final class OidcClient {
 
     private static final Logger log = LoggerFactory.getLogger(OidcClient.class);
@@ -56,17 +59,19 @@ public final class OidcClient {
 
     private final Provider provider;
     private final ClientRegistration registration;
+    private final Unlinker unlinker;
     private final OidcAuthorizationCodeAuthenticationProvider authentication;
 
     /// Reads the provider's discovery document.
     ///
     /// @throws ProblemException `PROVIDER_UNAVAILABLE`
-    OidcClient(Provider provider, ShopUrl shop) {
+    OidcClient(Provider provider, ShopUrl shop, KeyCipher cipher) {
         var http = new RestTemplate(TIMEOUTS.requests());
         this.provider = provider;
         // Each provider has its own redirect URI, so that one cannot get another's code (RFC 9700,
         // 4.4).
         this.registration = discover(provider, shop.base() + "/login/" + provider.id(), http);
+        this.unlinker = new Unlinker(provider, registration, RestClient.create(http), cipher);
         this.authentication =
                 new OidcAuthorizationCodeAuthenticationProvider(
                         tokens(http), users(provider, http));
@@ -142,6 +147,10 @@ public final class OidcClient {
         return decoder;
     }
 
+    public Unlinker unlinker() {
+        return unlinker;
+    }
+
     public Authorization begin() {
         var state = RandomToken.next();
         var nonce = RandomToken.next();
@@ -162,8 +171,11 @@ public final class OidcClient {
                                 .build());
         try {
             var login = new OAuth2LoginAuthenticationToken(registration, exchange);
-            var user = requireNonNull(authentication.authenticate(login)).getPrincipal();
-            return identityOf((OidcUser) requireNonNull(user));
+            var done =
+                    (OAuth2LoginAuthenticationToken)
+                            requireNonNull(authentication.authenticate(login));
+            return identityOf(
+                    (OidcUser) requireNonNull(done.getPrincipal()), done.getRefreshToken());
         } catch (OAuth2AuthenticationException e) {
             // The error's description is not logged, because it may contain the user's claims.
             log.atWarn()
@@ -202,16 +214,18 @@ public final class OidcClient {
 
     /// The address and its verification flag are taken from the same source. The user info is
     /// preferred, because Kakao sends the flag only there.
-    private Identity identityOf(OidcUser user) {
+    private Identity identityOf(OidcUser user, @Nullable OAuth2RefreshToken refreshToken) {
+        var subject = requireNonNull(user.getIdToken().getSubject());
         var info = user.getUserInfo();
         StandardClaimAccessor mail =
                 info != null && info.getEmail() != null ? info : user.getIdToken();
         return new Identity(
                 provider.id(),
                 provider.issuer(),
-                requireNonNull(user.getIdToken().getSubject()),
+                subject,
                 user.getFullName() == null ? user.getNickName() : user.getFullName(),
                 mail.getEmail(),
-                provider.trustEmail() && Boolean.TRUE.equals(mail.getEmailVerified()));
+                provider.trustEmail() && Boolean.TRUE.equals(mail.getEmailVerified()),
+                refreshToken == null ? null : unlinker.seal(subject, refreshToken.getTokenValue()));
     }
 }

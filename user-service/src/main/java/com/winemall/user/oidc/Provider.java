@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// A provider's settings, completed with defaults for the providers that the shop knows.
 ///
 /// @param trustEmail see [ProviderSettings]
+/// @param adminKey see [ProviderSettings]
 public record Provider(
         String id,
         String name,
@@ -20,7 +21,8 @@ public record Provider(
         String clientId,
         Secret clientSecret,
         List<String> scopes,
-        boolean trustEmail) {
+        boolean trustEmail,
+        @Nullable Secret adminKey) {
 
     private static final String ACTION = "See \"Login providers\" in docs/merchant.md";
     private static final Pattern ID = Pattern.compile("[a-z0-9]+");
@@ -51,7 +53,8 @@ public record Provider(
                 InvalidSetting.require(prefix + ".client-id", settings.clientId(), ACTION),
                 new Secret(InvalidSetting.require(prefix + ".client-secret", secret, ACTION)),
                 scopes,
-                requireNonNullElse(settings.trustEmail(), known.trustEmail()));
+                requireNonNullElse(settings.trustEmail(), known.trustEmail()),
+                settings.adminKey());
     }
 
     /// Naver's guide differs from the standard: it has no nonce, the token request needs the state,
@@ -59,6 +62,10 @@ public record Provider(
     /// of the nonce.
     boolean isNaver() {
         return id.equals("naver");
+    }
+
+    boolean isKakao() {
+        return id.equals("kakao");
     }
 
     private record Known(

@@ -3,6 +3,8 @@ package com.winemall.user.oidc;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.user.secret.KeyCipher;
+import com.winemall.user.secret.ServiceSecret;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,15 +17,17 @@ public class Providers {
 
     private final List<Provider> providers;
     private final ShopUrl shop;
+    private final KeyCipher cipher;
     private final Map<Provider, OidcClient> clients = new ConcurrentHashMap<>();
 
-    Providers(LoginSettings settings, ShopUrl shop) {
+    Providers(LoginSettings settings, ShopUrl shop, ServiceSecret secret) {
         this.providers =
                 settings.providers().entrySet().stream()
                         .sorted(Map.Entry.comparingByKey())
                         .map(entry -> Provider.of(entry.getKey(), entry.getValue()))
                         .toList();
         this.shop = shop;
+        this.cipher = new KeyCipher(secret.keyFor(ServiceSecret.Purpose.PROVIDER_TOKENS));
     }
 
     public List<Provider> all() {
@@ -42,7 +46,7 @@ public class Providers {
         // With computeIfAbsent, requests would wait for each other's timeouts.
         var client = clients.get(provider);
         if (client == null) {
-            client = new OidcClient(provider, shop);
+            client = new OidcClient(provider, shop, cipher);
             clients.put(provider, client);
         }
         return client;

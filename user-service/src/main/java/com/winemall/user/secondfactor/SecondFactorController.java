@@ -1,6 +1,7 @@
 package com.winemall.user.secondfactor;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -32,15 +33,20 @@ import org.springframework.web.bind.annotation.RestController;
 class SecondFactorController {
 
     private static final String OWN = "/api/users/me/second-factor";
-    private static final String ISSUER = "WineMall";
 
     private static final Logger log = LoggerFactory.getLogger(SecondFactorController.class);
 
+    private final CurrentSettings settings;
     private final SecondFactors factors;
     private final Members members;
     private final PasswordVerifier passwords;
 
-    SecondFactorController(SecondFactors factors, Members members, PasswordVerifier passwords) {
+    SecondFactorController(
+            CurrentSettings settings,
+            SecondFactors factors,
+            Members members,
+            PasswordVerifier passwords) {
+        this.settings = settings;
         this.factors = factors;
         this.members = members;
         this.passwords = passwords;
@@ -58,7 +64,7 @@ class SecondFactorController {
     Enrolment enrol(Caller caller, @Valid @RequestBody Password body, HttpServletRequest request) {
         var member = passwords.verify(caller, body.password(), request).member();
         var secret = factors.enrol(member.id());
-        var uri = Totp.uri(ISSUER, member.email(), secret);
+        var uri = Totp.uri(settings.get().look().name(), member.email(), secret);
         return new Enrolment(Totp.base32(secret), uri, QrCode.of(uri));
     }
 

@@ -124,7 +124,8 @@ public class SecondFactors {
     List<String> confirm(Member member, Secret code) {
         var factor = find(member.id()).orElseThrow(SecondFactors::wrongCode);
         if (factor.confirmed()) {
-            throw new ProblemException(UserProblem.SECOND_FACTOR_ON, "It is confirmed already");
+            throw new ProblemException(
+                    UserProblem.SECOND_FACTOR_ON, "The second factor is already confirmed");
         }
         use(member, factor, code);
         var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();

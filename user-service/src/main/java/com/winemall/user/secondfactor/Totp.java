@@ -60,8 +60,10 @@ final class Totp {
 
     /// What the QR code for the app says.
     static String uri(String issuer, String account, byte[] secret) {
+        // Apps end the issuer at the first colon, even at an encoded one.
+        var name = encoded(issuer.replace(":", ""));
         return "otpauth://totp/%s:%s?secret=%s&issuer=%s"
-                .formatted(encoded(issuer), encoded(account), base32(secret), encoded(issuer));
+                .formatted(name, encoded(account), base32(secret), name);
     }
 
     private static String encoded(String text) {

@@ -66,6 +66,7 @@ public class ServiceSecret {
         MAILBOX_CLAIMS("HmacSHA256"),
         PROOFS_OF_WORK("HmacSHA256"),
         SECOND_FACTORS("AES"),
+        PROVIDER_TOKENS("AES"),
         RECOVERY_CODES("HmacSHA256");
 
         private final String algorithm;

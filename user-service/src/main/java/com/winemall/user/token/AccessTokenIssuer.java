@@ -6,7 +6,9 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.Caller;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Revocation;
@@ -80,6 +82,11 @@ public class AccessTokenIssuer {
         }
         if (member.grade() != Grade.STANDARD) {
             claims.claim(Grade.CLAIM, member.grade().name());
+        }
+        if (!member.groups().isEmpty()) {
+            claims.claim(
+                    Caller.GROUPS_CLAIM,
+                    member.groups().stream().map(CustomerGroupId::toString).toList());
         }
         var period = member.period();
         if (period.from() != null) {

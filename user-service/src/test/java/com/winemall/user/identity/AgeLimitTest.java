@@ -2,8 +2,10 @@ package com.winemall.user.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.settings.InitialSettings;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +21,8 @@ class AgeLimitTest {
         "2027-01-01T04:59:59Z,     America/New_York, 2007"
     })
     void the_year_begins_in_the_shops_time_zone(Instant now, ZoneId zone, int yearOfBirth) {
-        assertThat(new AgeLimit(zone).latestYearOfBirth(now)).isEqualTo(yearOfBirth);
+        var settings = InitialSettings.of(Map.of("winemall.shop.zone", zone.getId()));
+
+        assertThat(new AgeLimit(() -> settings).latestYearOfBirth(now)).isEqualTo(yearOfBirth);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.ProviderStatus;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
 import com.winemall.user.identity.AdultCheck.Answer.Identified;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.RestClient;
 
@@ -111,6 +113,20 @@ class PortOneAdultCheckTest {
 
         portOne.close();
         assertThat(agency.identify(MEMBER, TOKEN)).isEqualTo(new NoAnswer());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, WORKS", "401, KEY_REFUSED", "403, KEY_REFUSED", "500, NO_ANSWER"})
+    void a_probe_tells_a_wrong_key_from_an_outage(int status, ProviderStatus.State state) {
+        portOne.answer("GET /identity-verifications/" + "0".repeat(32), status, "{}");
+        var settings =
+                new IdentificationSettings(
+                        portOne.url(), PATIENT, new Secret("secret"), "store-1", "channel-1");
+
+        var probed =
+                new PortOneAdultCheck(settings, RestClient.builder(), () -> new UUID(0, 0)).probe();
+
+        assertThat(probed.state()).isEqualTo(state);
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,11 +37,20 @@ final class FakeProviders implements AutoCloseable {
     static final String CLIENT_ID = "shop";
     static final String CLIENT_SECRET = "the-shops-secret";
 
+    static final String ADMIN_KEY = "the-apps-admin-key";
     private static final RSAKey KEY = newKey();
 
     private final HttpServer server;
     private final Map<String, Grant> codes = new ConcurrentHashMap<>();
     private final Map<String, Person> accessTokens = new ConcurrentHashMap<>();
+
+    private final Map<String, Person> refreshTokens = new ConcurrentHashMap<>();
+
+    /// The subjects whose links the shop has ended.
+    final Set<String> unlinked = ConcurrentHashMap.newKeySet();
+
+    /// The subjects for which Kakao answers the next request to unlink with an error.
+    final Set<String> failing = ConcurrentHashMap.newKeySet();
 
     FakeProviders() {
         try {
@@ -82,7 +92,9 @@ final class FakeProviders implements AutoCloseable {
                 switch (path[2]) {
                     case ".well-known/openid-configuration" -> discovery(path[1]);
                     case "jwks" -> new JWKSet(KEY).toJSONObject();
-                    case "token" -> token(path[1], exchange);
+                    case "token" -> token(path[1], formOf(exchange));
+                    case "revoke" -> revoke(formOf(exchange));
+                    case "user/unlink" -> unlinkAtKakao(exchange);
                     default -> userInfo(path[1], exchange);
                 };
         var bytes = JsonMapper.shared().writeValueAsBytes(body);
@@ -94,45 +106,94 @@ final class FakeProviders implements AutoCloseable {
 
     private Map<String, Object> discovery(String provider) {
         var issuer = issuer(provider);
-        return Map.of(
-                "issuer",
-                provider.equals("impostor") ? issuer("kakao") : issuer,
-                "authorization_endpoint",
-                issuer + "/authorize",
-                "token_endpoint",
-                issuer + "/token",
-                "userinfo_endpoint",
-                issuer + "/userinfo",
-                "jwks_uri",
-                issuer + "/jwks",
-                "token_endpoint_auth_methods_supported",
-                List.of("client_secret_post"),
-                "subject_types_supported",
-                List.of("public"),
-                "id_token_signing_alg_values_supported",
-                List.of("RS256"),
-                "response_types_supported",
-                List.of("code"),
-                "code_challenge_methods_supported",
-                List.of("S256"));
+        var document =
+                new HashMap<String, Object>(
+                        Map.of(
+                                "issuer",
+                                provider.equals("impostor") ? issuer("kakao") : issuer,
+                                "authorization_endpoint",
+                                issuer + "/authorize",
+                                "token_endpoint",
+                                issuer + "/token",
+                                "userinfo_endpoint",
+                                issuer + "/userinfo",
+                                "jwks_uri",
+                                issuer + "/jwks",
+                                "token_endpoint_auth_methods_supported",
+                                List.of("client_secret_post"),
+                                "subject_types_supported",
+                                List.of("public"),
+                                "id_token_signing_alg_values_supported",
+                                List.of("RS256"),
+                                "response_types_supported",
+                                List.of("code"),
+                                "code_challenge_methods_supported",
+                                List.of("S256")));
+        document.put("revocation_endpoint", issuer + "/revoke");
+        return document;
     }
 
-    private Map<String, Object> token(String provider, HttpExchange exchange) throws IOException {
-        var form = Browser.query("?" + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+    private static Map<String, String> formOf(HttpExchange exchange) throws IOException {
+        return Browser.query("?" + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+    }
+
+    private Map<String, Object> unlinkAtKakao(HttpExchange exchange) throws IOException {
+        var form = formOf(exchange);
+        if (!("KakaoAK " + ADMIN_KEY).equals(exchange.getRequestHeaders().getFirst("Authorization"))
+                || !"user_id".equals(form.get("target_id_type"))
+                || failing.remove(form.get("target_id"))) {
+            return Map.of("error", "refused", "code", -1);
+        }
+        unlinked.add(form.get("target_id"));
+        return Map.of("id", form.get("target_id"));
+    }
+
+    private Map<String, Object> revoke(Map<String, String> form) {
+        if (!CLIENT_SECRET.equals(form.get("client_secret"))) {
+            return Map.of("error", "invalid_client");
+        }
+        unlinked.add(refreshTokens.remove(form.get("token")).subject);
+        return Map.of();
+    }
+
+    private Map<String, Object> token(String provider, Map<String, String> form)
+            throws IOException {
+        if (!CLIENT_SECRET.equals(form.get("client_secret"))) {
+            return Map.of("error", "invalid_client");
+        }
+        return switch (form.get("grant_type")) {
+            case "refresh_token" ->
+                    Map.of(
+                            "access_token",
+                            issue(accessTokens, refreshTokens.get(form.get("refresh_token"))));
+            case "delete" -> {
+                unlinked.add(accessTokens.remove(form.get("access_token")).subject);
+                yield Map.of("result", "success");
+            }
+            default -> exchangeCode(provider, form);
+        };
+    }
+
+    private static String issue(Map<String, Person> tokens, Person person) {
+        var token = UUID.randomUUID().toString();
+        tokens.put(token, person);
+        return token;
+    }
+
+    private Map<String, Object> exchangeCode(String provider, Map<String, String> form)
+            throws IOException {
         var grant = codes.remove(form.get("code"));
         var challenge =
                 CodeChallenge.compute(
                         CodeChallengeMethod.S256, new CodeVerifier(form.get("code_verifier")));
         boolean isNaver = provider.equals("naver");
         if (grant == null
-                || !CLIENT_SECRET.equals(form.get("client_secret"))
                 || !challenge.getValue().equals(grant.request().get("code_challenge"))
                 || !grant.request().get("redirect_uri").equals(form.get("redirect_uri"))
                 || (isNaver && !grant.request().get("state").equals(form.get("state")))) {
             return Map.of("error", "invalid_grant");
         }
-        var accessToken = UUID.randomUUID().toString();
-        accessTokens.put(accessToken, grant.person());
+
         var claims =
                 new JWTClaimsSet.Builder()
                         .issuer(issuer(provider))
@@ -146,7 +207,9 @@ final class FakeProviders implements AutoCloseable {
                 "token_type",
                 "bearer",
                 "access_token",
-                accessToken,
+                issue(accessTokens, grant.person()),
+                "refresh_token",
+                issue(refreshTokens, grant.person()),
                 "expires_in",
                 3600,
                 "id_token",

@@ -3,6 +3,7 @@ package com.winemall.user.login;
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.anAddress;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,7 @@ import org.springframework.test.context.DynamicPropertySource;
 /// The rules of a login at a provider. [KeycloakIT] has a real one.
 @UserServiceTest
 @DirtiesContext
+@Tag("slow")
 class ProviderLoginIT {
 
     private static final String FAILED = "401 PROVIDER_LOGIN_FAILED";
@@ -53,6 +56,7 @@ class ProviderLoginIT {
     static void providers(DynamicPropertyRegistry settings) {
         for (var id : List.of("kakao", "naver", "other", "impostor", "down")) {
             var prefix = "winemall.login.providers." + id;
+            settings.add(prefix + ".admin-key", () -> FakeProviders.ADMIN_KEY);
             settings.add(prefix + ".client-id", () -> FakeProviders.CLIENT_ID);
             settings.add(prefix + ".client-secret", () -> FakeProviders.CLIENT_SECRET);
             settings.add(
@@ -95,6 +99,22 @@ class ProviderLoginIT {
                 .contains("\"emailConfirmed\":true", "\"adult\":false", "\"passwordless\":true");
         assertThat(api.login(email, PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.get(LINKS, again.bearer()).body()).contains("kakao", person.subject);
+    }
+
+    @Test
+    void an_imported_account_is_claimed_only_with_an_address_that_the_provider_has_confirmed() {
+        api.importCustomers("", "Email\n" + email);
+        var id = api.profileOf(email).required("id").asString();
+        var stranger = new Browser(api);
+        arrive(stranger, "naver");
+        assertThat(stranger.signUp(email).text("unclaimed")).isEqualTo("true");
+
+        assertThat(arrive(browser, "kakao").text("outcome")).isEqualTo("UNKNOWN");
+        assertThat(browser.signUp(email).outcome()).isEqualTo("204");
+
+        assertThat(browser.me().body())
+                .contains(id, "\"emailConfirmed\":true", "\"adult\":false")
+                .doesNotContain("unclaimed");
     }
 
     @Test
@@ -234,12 +254,37 @@ class ProviderLoginIT {
         assertThat(arrive(browser, "kakao").text("outcome")).isEqualTo("ADDRESS_KNOWN");
     }
 
-    @Test
-    void a_link_is_deleted_with_the_account() {
-        api.leave(linkedMember());
+    @ParameterizedTest
+    @ValueSource(strings = {"kakao", "naver", "other"})
+    void a_link_ends_with_the_account_also_at_the_provider(String provider) {
+        var member = api.aMember(email);
+        arrive(browser, provider);
+        assertThat(browser.link(email, PASSWORD).outcome()).isEqualTo("204");
 
-        assertThat(jdbc.sql("select subject from provider_link").query(String.class).list())
-                .doesNotContain(person.subject);
+        api.leave(member);
+
+        await().until(() -> PROVIDERS.unlinked.contains(person.subject));
+        await().until(() -> !subjectsIn("provider_unlink").contains(person.subject));
+        assertThat(subjectsIn("provider_link")).doesNotContain(person.subject);
+    }
+
+    @Test
+    void a_provider_that_fails_to_end_a_link_is_asked_again() {
+        linkedMember();
+        PROVIDERS.failing.add(person.subject);
+
+        assertThat(unlink(PASSWORD)).isEqualTo("204");
+        await().until(() -> !PROVIDERS.failing.contains(person.subject));
+        assertThat(PROVIDERS.unlinked).doesNotContain(person.subject);
+
+        await().until(() -> {
+            clock.advance(Duration.ofSeconds(10));
+            return PROVIDERS.unlinked.contains(person.subject);
+        });
+    }
+
+    private List<String> subjectsIn(String table) {
+        return jdbc.sql("select subject from " + table).query(String.class).list();
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
 import com.winemall.test.TestClock;
@@ -27,6 +28,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
@@ -34,6 +36,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 @UserServiceTest
+@Tag("slow")
 class ConfirmEmailIT {
 
     private final Api api;
@@ -203,7 +206,8 @@ class ConfirmEmailIT {
                                 email,
                                 "Anna",
                                 "ko",
-                                clock.instant()));
+                                clock.instant(),
+                                new Membership(List.of(), false, null)));
     }
 
     @Test

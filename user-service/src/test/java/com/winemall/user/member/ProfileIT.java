@@ -6,6 +6,7 @@ import static com.winemall.user.Api.signUpOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -26,12 +27,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @UserServiceTest
+@Tag("slow")
 class ProfileIT {
 
     private static final String NEW_PASSWORD = "a new password altogether";
@@ -135,7 +138,8 @@ class ProfileIT {
                                 member.email(),
                                 "Bora '; --",
                                 "en",
-                                clock.instant()));
+                                clock.instant(),
+                                new Membership(List.of(), false, null)));
     }
 
     @Test
@@ -331,7 +335,16 @@ class ProfileIT {
         assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(eventsOf(member))
                 .filteredOn(event -> !(event instanceof CustomerRegistered))
-                .containsExactly(new CustomerLeft(idOf(member), 2, clock.instant()));
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        CustomerLeft.class,
+                        event -> {
+                            assertThat(event)
+                                    .usingRecursiveComparison()
+                                    .ignoringFields("contact")
+                                    .isEqualTo(new CustomerLeft(idOf(member), 2, clock.instant()));
+                            assertThat(event.contact().email()).isEqualTo(member.email());
+                        });
         assertThat(rowsOf(member)).isZero();
     }
 

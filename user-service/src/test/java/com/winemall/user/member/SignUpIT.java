@@ -7,6 +7,7 @@ import static com.winemall.user.Api.signUpOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -118,7 +119,8 @@ class SignUpIT {
                                 email,
                                 "Anna",
                                 "en",
-                                clock.instant()));
+                                clock.instant(),
+                                new Membership(List.of(), false, null)));
         var record = events.records().stream().filter(sent -> sent.key().equals(id)).findFirst();
         assertThat(TestTopic.header(record.orElseThrow(), "ce_id")).isEqualTo(id + "/1");
     }

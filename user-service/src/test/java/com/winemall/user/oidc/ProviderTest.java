@@ -17,7 +17,7 @@ class ProviderTest {
 
     @Test
     void kakao_and_naver_need_only_a_client() {
-        var client = new ProviderSettings("shop", SECRET, null, null, null, null);
+        var client = new ProviderSettings("shop", SECRET, null, null, null, null, null);
 
         assertThat(Provider.of("kakao", client).issuer()).isEqualTo("https://kauth.kakao.com");
         assertThat(Provider.of("naver", client).issuer()).isEqualTo("https://nid.naver.com");
@@ -28,7 +28,7 @@ class ProviderTest {
     @NullSource
     @ValueSource(strings = {"http://id.example", "http://localhost.example", "id.example"})
     void another_provider_needs_an_issuer_with_https(String issuer) {
-        var settings = new ProviderSettings("shop", SECRET, issuer, null, null, null);
+        var settings = new ProviderSettings("shop", SECRET, issuer, null, null, null, null);
 
         assertThatThrownBy(() -> Provider.of("town", settings))
                 .hasMessage("winemall.login.providers.town.issuer is not an https URL");
@@ -36,8 +36,9 @@ class ProviderTest {
 
     @Test
     void without_a_secret_or_the_scope_openid_the_service_does_not_start() {
-        var noSecret = new ProviderSettings("shop", null, null, null, null, null);
-        var noOpenId = new ProviderSettings("shop", SECRET, null, null, List.of("email"), null);
+        var noSecret = new ProviderSettings("shop", null, null, null, null, null, null);
+        var noOpenId =
+                new ProviderSettings("shop", SECRET, null, null, List.of("email"), null, null);
 
         assertThatThrownBy(() -> Provider.of("kakao", noSecret)).hasMessageContaining("secret");
         assertThatThrownBy(() -> Provider.of("kakao", noOpenId)).hasMessageContaining("openid");

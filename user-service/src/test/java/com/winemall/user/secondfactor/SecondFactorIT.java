@@ -58,6 +58,13 @@ class SecondFactorIT {
     }
 
     @Test
+    void the_app_shows_the_shops_name() {
+        var enrolment = api.post(OWN, Map.of("password", PASSWORD), api.aMember().bearer());
+
+        assertThat(enrolment.json().path("uri").asString()).endsWith("&issuer=Test%20Cellar");
+    }
+
+    @Test
     void a_login_needs_a_code_after_the_right_password_and_each_code_counts_once() {
         var member = api.aMember();
         var key = enrol(member);

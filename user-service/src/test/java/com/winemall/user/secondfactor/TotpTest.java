@@ -36,12 +36,12 @@ class TotpTest {
 
     @Test
     void apps_read_the_secret_from_text_and_picture() throws Exception {
-        var uri = Totp.uri("WineMall", "anna+1@example.test", SECRET);
+        var uri = Totp.uri("Cave: Léon", "anna+1@example.test", SECRET);
 
         assertThat(uri)
                 .isEqualTo(
-                        "otpauth://totp/WineMall:anna%2B1%40example.test"
-                                + "?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=WineMall");
+                        "otpauth://totp/Cave%20L%C3%A9on:anna%2B1%40example.test"
+                                + "?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=Cave%20L%C3%A9on");
         assertThat(Totp.base32(new byte[20])).isEqualTo("A".repeat(32));
         assertThat(read(QrCode.of(uri))).isEqualTo(uri);
     }

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
+import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.BadRecords;
@@ -30,6 +32,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -44,6 +47,7 @@ import tools.jackson.databind.JsonNode;
 @ContextConfiguration(initializers = {BackendsInitializer.class, ProxiedDatabase.class})
 // Consumers of a group of its own: services of other tests have other members.
 @TestPropertySource(properties = "spring.application.name=vip-service")
+@Tag("slow")
 class VipIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -73,7 +77,7 @@ class VipIT {
     }
 
     @Test
-    void a_paid_order_of_a_hundred_units_makes_its_customer_vip_once() {
+    void a_paid_order_of_a_hundred_bottles_makes_its_customer_vip_once() {
         var member = api.aMember();
         var order = paid(member, 100);
         var another = paid(member, 999);
@@ -121,6 +125,20 @@ class VipIT {
     }
 
     @Test
+    void the_grade_ends_when_all_money_is_charged_back() {
+        var member = api.aMember();
+        var order = paid(member, 100);
+
+        orders.send(order);
+        orders.send(
+                new OrderEvent.PaymentChargedBack(
+                        order.orderId(), 9, 1_000_000, true, Instant.now()));
+        awaitHandled(order);
+
+        assertThat(gradeOf(member)).isEqualTo("STANDARD");
+    }
+
+    @Test
     void a_cancellation_that_overtakes_the_payment_prevents_the_grade() {
         var member = api.aMember();
         var order = paid(member, 100);
@@ -141,7 +159,18 @@ class VipIT {
 
     private static OrderEvent refunded(OrderPaid order, @Nullable Boolean inFull) {
         return new OrderEvent.OrderRefunded(
-                order.orderId(), 9, order.customerId(), 500_000, Instant.now(), null, null, inFull);
+                order.orderId(),
+                9,
+                order.customerId(),
+                500_000,
+                Instant.now(),
+                null,
+                null,
+                inFull,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static OrderEvent reduced(OrderPaid order, int left) {
@@ -153,7 +182,57 @@ class VipIT {
                 List.of(),
                 List.of(line),
                 1_000,
-                Instant.now());
+                Instant.now(),
+                null,
+                null);
+    }
+
+    @Test
+    void cases_count_with_their_bottles() {
+        var member = api.aMember();
+        var wine = new ProductId(new UUID(0, 1));
+        var cases =
+                new Purchase(
+                        List.of(new PricedLine(wine, "Margaux", 600_000, 18, null, 6)),
+                        0,
+                        null,
+                        null,
+                        true,
+                        null,
+                        null,
+                        null);
+        var order =
+                new OrderPaid(
+                        new OrderId(UUID.randomUUID()),
+                        7,
+                        new CustomerId(UUID.fromString(member.id())),
+                        18,
+                        1_000_000,
+                        Instant.now(),
+                        cases);
+
+        orders.send(order);
+        orders.send(casesLeft(order, wine, 17));
+        awaitHandled(order);
+        assertThat(gradeOf(member)).isEqualTo("VIP");
+
+        orders.send(casesLeft(order, wine, 16));
+        awaitHandled(order);
+        assertThat(gradeOf(member)).isEqualTo("STANDARD");
+    }
+
+    private static OrderEvent casesLeft(OrderPaid order, ProductId wine, int cases) {
+        var left = List.of(new ReducedLine(wine, cases, 0, 6));
+        return new OrderEvent.OrderReduced(
+                order.orderId(),
+                8,
+                order.customerId(),
+                List.of(),
+                left,
+                1_000,
+                Instant.now(),
+                null,
+                null);
     }
 
     @Test
@@ -281,6 +360,7 @@ class VipIT {
                 .json()
                 .required("content")
                 .valueStream()
+                .filter(letter -> letter.path("type").asString("").equals("OrderPaid"))
                 .toList();
     }
 

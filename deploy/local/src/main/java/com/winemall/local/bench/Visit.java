@@ -22,7 +22,7 @@ final class Visit {
     private static final int ATTEMPTS = 4;
     private static final int CHECKOUT_ATTEMPTS = 6;
     private static final int PAYMENT_ATTEMPTS = 10;
-    private static final long ANSWER_TIMEOUT = 20_000;
+    private static final long ANSWER_TIMEOUT = 40_000;
     private static final long OPENS_WITHIN = 10_000;
     private static final long ORDER_PACE = 10_000;
     private static final long SOON = 2_000;

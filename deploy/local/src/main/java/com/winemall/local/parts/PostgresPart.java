@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 /// One PostgreSQL server with a database and a role for each service.
 final class PostgresPart implements Part {
 
-    private static final int PORT = 54320;
+    /// Linux gives the ports from 32768 on to outgoing connections, so none of them is sure to be
+    /// free.
+    private static final int PORT = 15432;
+
     private static final List<String> DATABASES =
             List.of("users", "products", "orders", "coupons", "orchestrator", "notifications");
 

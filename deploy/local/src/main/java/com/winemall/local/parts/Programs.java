@@ -264,11 +264,24 @@ final class Programs {
                 "--winemall.tokens.keys="
                         + MallService.USER_SERVICE.everywhere("/.well-known/jwks.json"));
         Map.of(
-                        "auditor.users", MallService.USER_SERVICE,
-                        "audit.products", MallService.PRODUCT_SERVICE,
-                        "audit.orders", MallService.ORDER_SERVICE,
-                        "audit.coupons", MallService.COUPON_SERVICE,
-                        "audit.notifications", MallService.NOTIFICATION_SERVICE)
+                        "auditor.users",
+                        MallService.USER_SERVICE,
+                        "audit.products",
+                        MallService.PRODUCT_SERVICE,
+                        "audit.orders",
+                        MallService.ORDER_SERVICE,
+                        "audit.coupons",
+                        MallService.COUPON_SERVICE,
+                        "audit.notifications",
+                        MallService.NOTIFICATION_SERVICE,
+                        "lookups.orders",
+                        MallService.ORDER_SERVICE,
+                        "lookups.products",
+                        MallService.PRODUCT_SERVICE,
+                        "members.users",
+                        MallService.USER_SERVICE,
+                        "skus.products",
+                        MallService.PRODUCT_SERVICE)
                 .forEach((caller, service) ->
                         settings.add("--winemall." + caller + "=" + service.everywhere("")));
         for (var service : MallService.values()) {

@@ -52,11 +52,11 @@ class BuyingIT {
         click(page, "Pay 52,000 won");
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
-        assertHeading(page, "Paid. The shop is getting your wine ready");
+        assertHeading(page, "Paid. We are preparing your order");
         assertThat(page.getByText("You paid 52,000 won.")).isVisible();
 
         page.navigate(SHOP + pathInMail(email, "/orders/[\\w-]+"));
-        assertHeading(page, "Paid. The shop is getting your wine ready");
+        assertHeading(page, "Paid. We are preparing your order");
         MALL.auditHolds();
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrowdIT {
 
     private static final int PAGES = Integer.getInteger("mall.pages", 2_000);
-    private static final Duration LEAD = Duration.ofSeconds(30 + PAGES * 15L / 1000);
+    private static final Duration LEAD = Duration.ofMinutes(3);
     private static final Duration KILLED_BEFORE = Duration.ofSeconds(10);
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();

@@ -71,6 +71,12 @@ class EveryOperationIT {
                 var things = newThings();
                 for (var path : document.get("paths").properties()) {
                     for (var operation : path.getValue().properties()) {
+                        // Random settings would close the shop or hide its wines for all other
+                        // tests.
+                        if (path.getKey().startsWith("/api/settings/")
+                                && operation.getKey().equals("put")) {
+                            continue;
+                        }
                         var call = call(path.getKey(), operation.getValue(), things);
                         var token = round % 2 == 0 ? MALL.admin() : things.customerToken();
                         var answer =

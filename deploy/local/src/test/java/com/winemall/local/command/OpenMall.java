@@ -64,8 +64,18 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
     /// it may expire during the tests on a slow machine.
     @Override
     public void beforeEach(ExtensionContext context) {
+        reopen();
+    }
+
+    /// Starts the parts that do not run, and gets a new token.
+    void reopen() {
         parts().offerAll();
         starting().start(parts().all());
+        logIn();
+    }
+
+    /// Gets a new token for the administrator, which is valid for 15 minutes.
+    void logIn() {
         admin =
                 eventually()
                         .until(

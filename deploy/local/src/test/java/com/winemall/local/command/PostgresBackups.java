@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /// own programs. Each database gets a base backup of its own, as it does with a server of its own.
 final class PostgresBackups implements AutoCloseable {
 
-    private static final int PORT = 54320;
+    private static final int PORT = 15432;
     private static final int RECOVERY_PORT = 54321;
 
     private final InstalledProgram baseBackup = InstalledProgram.named("pg_basebackup");

@@ -78,7 +78,7 @@ class RealPageIT {
         click(page, "Pay 39,000 won");
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
-        assertHeading(page, "Paid. The shop is getting your wine ready");
+        assertHeading(page, "Paid. We are preparing your order");
         for (var last : List.of("/refunds", "/timeline")) {
             page.waitForCondition(() -> sent.stream().anyMatch(it -> it.contains(last)));
         }

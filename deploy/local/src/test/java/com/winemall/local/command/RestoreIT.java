@@ -4,10 +4,8 @@ import static com.winemall.local.command.OpenMall.OUT;
 import static com.winemall.local.command.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.MallClient;
 import com.winemall.local.client.Offers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 /// "Restore" of `docs/operations.md`, step by step: the databases are backed up one after the other
 /// while customers order and pay, and then PostgreSQL, Kafka and Redis lose their disks.
@@ -35,7 +33,6 @@ class RestoreIT {
     private static final int RATE = 10;
     private static final int ORDERS_BETWEEN_STEPS = 20;
     private static final Duration NOTIFICATIONS_LATER = Duration.ofMinutes(1);
-    private static final String LEDGER_CHECK = "payments match the payment provider's ledger";
 
     /// In the order of their backups.
     private static final List<String> DATABASES =
@@ -43,10 +40,16 @@ class RestoreIT {
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
-    private final MallClient provider = new MallClient(Addresses.PAYMENTS);
+    private final Operator operator = new Operator(MALL);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
+
+    @AfterEach
+    void sellAgain() {
+        MALL.reopen();
+        operator.cleanUp();
+    }
 
     @Test
     void backups_of_different_moments_recovered_to_one_make_a_shop_whose_audit_holds()
@@ -82,18 +85,21 @@ class RestoreIT {
             for (var database : DATABASES) {
                 backups.restore(database, database.equals("notifications") ? later : moment);
             }
-            MALL.starting().start(MALL.parts().all());
+            PostgresBackups.ask("select record_rewind()::text", String.class);
+            MALL.reopen();
             awaitWorkInProgress(orders);
-            int returned = returnMoneyThatOnlyTheProviderKnows();
-
-            MALL.auditHolds();
-            var restored = orders.known().keySet();
-            assertThat(restored).containsAll(placedBefore).doesNotContain(lostOrder);
-            assertThat(returned).isPositive();
+            operator.awaitFindings(lostOrder);
+            operator.repairAll();
+            nothingIsSoldUntilTheRewindIsResolved(customer, wine);
+            var restored = orders.known();
+            assertThat(restored)
+                    .containsKeys(placedBefore.toArray(String[]::new))
+                    .containsEntry(lostOrder, "CANCELLED");
             assertThat(order(customer, wine, coupon)).isNotEqualTo(lostOrder);
             OUT.printf(
-                    "%d of %d orders restored, %d later payments returned%n",
-                    restored.size(), orders.placed().size() + 1, returned);
+                    "%d of %d orders restored, the others cancelled%n",
+                    restored.values().stream().filter(it -> !it.equals("CANCELLED")).count(),
+                    orders.placed().size() + 1);
         }
     }
 
@@ -103,10 +109,22 @@ class RestoreIT {
         payments.stop();
         MALL.starting()
                 .start(MALL.parts().all().stream().filter(part -> part != payments).toList());
+        MALL.logIn();
         eventually()
                 .untilAsserted(() ->
                         assertThat(MALL.broken())
                                 .anyMatch(check -> check.contains("is PREPARING, its saga at")));
+    }
+
+    private void nothingIsSoldUntilTheRewindIsResolved(Customer customer, String wine) {
+        var body = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
+        var refusal =
+                MALL.client()
+                        .post("/api/orders", customer.accessToken(), body, Map.of())
+                        .expect(503);
+        assertThat(refusal.body().get("code").asString()).isEqualTo("SELLING_STOPPED");
+        operator.awaitRewinds("order-service");
+        operator.resolveRewinds();
     }
 
     /// Leaves an empty PostgreSQL running, and the services stopped.
@@ -125,31 +143,6 @@ class RestoreIT {
                 .untilAsserted(() ->
                         assertThat(Set.copyOf(orders.known().values()))
                                 .isSubsetOf("NOTPAYED", "PREPARING"));
-        eventually()
-                .untilAsserted(() ->
-                        assertThat(MALL.broken()).allMatch(check -> check.contains(LEDGER_CHECK)));
-    }
-
-    private int returnMoneyThatOnlyTheProviderKnows() throws SQLException {
-        PostgresBackups.ask(
-                "update payment_reconciliation set due_at = now() returning due_at",
-                OffsetDateTime.class);
-        var differences = eventually().until(RestoreIT::differences, found -> !found.isEmpty());
-        for (var difference : differences) {
-            assertThat(difference.get("kind").asString()).isEqualTo("UNKNOWN_HERE");
-            provider.post(
-                            "/payment-intents/" + difference.get("id").asString() + "/refund",
-                            null,
-                            Map.of("amount", difference.get("providerAmount").asLong()),
-                            Map.of("Idempotency-Key", UUID.randomUUID().toString()))
-                    .expect(200);
-        }
-        return differences.size();
-    }
-
-    private static List<JsonNode> differences() {
-        var page = MALL.client().get("/api/payments/differences?size=100", MALL.admin());
-        return page.expect(200).body().get("content").valueStream().toList();
     }
 
     /// Places an order with a coupon, and waits until it is accepted.

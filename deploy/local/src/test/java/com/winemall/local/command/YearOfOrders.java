@@ -200,6 +200,6 @@ record YearOfOrders(String order, String customer, String release) {
 
     private static Connection connect(String database) throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:54320/" + database, database, database);
+                "jdbc:postgresql://127.0.0.1:15432/" + database, database, database);
     }
 }

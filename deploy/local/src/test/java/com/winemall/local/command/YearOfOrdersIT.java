@@ -57,8 +57,12 @@ class YearOfOrdersIT {
                     "/console/orders?q=Year",
                     "/console/orders?q=00012345",
                     "/console/orders?q=customer12345@example.com",
-                    "/console/orders?state=ORDER_PAID",
-                    "/console/orders?stuck=true",
+                    "/console/orders?status=DELIVERED",
+                    "/console/deliveries",
+                    "/console/sagas?page=3000",
+                    "/console/sagas?q=Year",
+                    "/console/sagas?state=ORDER_PAID",
+                    "/console/sagas?stuck=true",
                     "/console/packing?status=DELIVERED",
                     "/console/packing?status=DELIVERED&q=T12345",
                     "/console/packing?status=CANCELLED",
@@ -76,7 +80,7 @@ class YearOfOrdersIT {
         page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
         page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
         BuyingIT.click(page, "Sign in");
-        assertThat(page.getByText("The oldest was paid")).isVisible();
+        assertThat(page.getByText("Oldest payment")).isVisible();
 
         Map<String, Duration> times = new LinkedHashMap<>();
         for (var path : pages(ids)) {
@@ -131,7 +135,15 @@ class YearOfOrdersIT {
                                 Instant.now().plus(Duration.ofDays(1)).toString(),
                                 "endsAt",
                                 Instant.now().plus(Duration.ofDays(9)).toString()));
+        var words = Map.of("en", "Year");
+        var announcement =
+                post(
+                        "/api/announcements",
+                        MALL.admin(),
+                        Map.of("subject", words, "message", words, "eventId", allocation));
         return Map.of(
+                "/console/announcements/",
+                announcement,
                 "/console/orders/",
                 order,
                 "/console/packing/",

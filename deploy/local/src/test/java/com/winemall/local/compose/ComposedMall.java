@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ final class ComposedMall {
     private final int paymentsPort = FreePorts.one();
     private String file = SEPARATE;
 
-    private ComposedMall(Path directory, Path secrets, Duration paymentWindow) {
+    private ComposedMall(Path directory, Path secrets) {
         this.directory = directory;
         this.secrets = secrets;
         this.settings =
@@ -52,14 +53,10 @@ final class ComposedMall {
                         "127.0.0.1:" + factoryPort,
                         "WINEMALL_PAYMENTS_AT",
                         "127.0.0.1:" + paymentsPort,
-                        "WINEMALL_PROFILES",
-                        "wide-limits",
-                        "WINEMALL_RESTOCK_NOTICES",
-                        "true",
+                        "WINEMALL_ENV_FILE",
+                        secrets.toString(),
                         "WINEMALL_BACKUPS",
-                        secrets.resolveSibling("composed-backups").toString(),
-                        "WINEMALL_PAYMENT_WINDOW",
-                        paymentWindow.toString());
+                        secrets.resolveSibling("composed-backups").toString());
     }
 
     /// Skips the test without `-Pcontainers`, without a container engine, or if an image is
@@ -74,11 +71,23 @@ final class ComposedMall {
         var secrets = project().resolve("deploy/local/target/composed-mall.env");
         try {
             Files.deleteIfExists(secrets);
+            run(
+                    Map.of("WINEMALL_ENV_FILE", secrets.toString()),
+                    directory.resolve("make-env").toString(),
+                    ADMIN_EMAIL);
+            Files.write(
+                    secrets,
+                    List.of(
+                            Files.readString(directory.resolve("simulators.env")),
+                            "SPRING_PROFILES_ACTIVE=wide-limits",
+                            "WINEMALL_RESTOCK_SUBSCRIBEOUTOFSTOCK=true",
+                            "WINEMALL_ORDERS_PAYMENTWINDOW=" + paymentWindow),
+                    StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        run(Map.of(), directory.resolve("make-env").toString(), ADMIN_EMAIL, secrets.toString());
-        var mall = new ComposedMall(directory, secrets, paymentWindow);
+
+        var mall = new ComposedMall(directory, secrets);
         for (var image : mall.compose("config", "--images").lines().sorted().distinct().toList()) {
             assumeTrue(
                     answers("docker", "image", "inspect", image),
@@ -161,11 +170,11 @@ final class ComposedMall {
         return URI.create("http://127.0.0.1:" + port);
     }
 
-    private static Path project() {
+    static Path project() {
         return Path.of(System.getProperty("basedir", "")).toAbsolutePath().getParent().getParent();
     }
 
-    private static boolean answers(String... command) {
+    static boolean answers(String... command) {
         try {
             return run(new ProcessBuilder(command)).exitCode() == 0;
         } catch (UncheckedIOException _) {
@@ -174,7 +183,7 @@ final class ComposedMall {
     }
 
     /// @return the output
-    private static String run(Map<String, String> settings, String... command) {
+    static String run(Map<String, String> settings, String... command) {
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(settings);
         var ended = run(builder);

@@ -1,5 +1,6 @@
 package com.winemall.contracts.order;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
@@ -10,6 +11,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.Units;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WireName;
 import java.time.Duration;
@@ -77,7 +79,7 @@ public sealed interface OrderEvent extends Message {
 
     /// The payment was captured; the order will be shipped.
     ///
-    /// @param units sum over all lines; 100 or more make the customer a VIP
+    /// @param units sum over all lines, in which a case counts once
     /// @param total in minor units
     /// @param purchase absent from services of the version before
     @WireName("OrderPaid")
@@ -89,7 +91,16 @@ public sealed interface OrderEvent extends Message {
             long total,
             Instant paidAt,
             @Nullable Purchase purchase)
-            implements OrderEvent {}
+            implements OrderEvent {
+
+        /// Returns the bottles of all lines. A message without lines counts as one of single
+        /// bottles.
+        public Bottles bottles() {
+            return purchase == null
+                    ? new Units(units).toBottles(null)
+                    : Bottles.sum(purchase.lines(), PricedLine::bottles);
+        }
+    }
 
     /// The order was not paid in time. Its stock and coupon have to be released.
     @WireName("PaymentTimedOut")
@@ -128,9 +139,14 @@ public sealed interface OrderEvent extends Message {
     /// A part of the order was cancelled or refunded; the order goes on with the rest. Sent again
     /// until the saga has published `OrderStockReduced`.
     ///
-    /// @param removed the cancelled or refunded units
+    /// @param removed the cancelled or refunded units; empty if only units that were written off
+    ///   are for sale again
     /// @param left what the order has left of each wine
     /// @param total of the rest, in minor units
+    /// @param repriced by how much the rest has become dearer, in minor units, because it no longer
+    ///   reaches the minimum of its coupon or of free delivery; absent if it has not
+    /// @param couponLapsed true if the order has lost all of its discount in this way, so that its
+    ///   coupon is to be returned; else absent
     @WireName("OrderReduced")
     record OrderReduced(
             OrderId orderId,
@@ -139,7 +155,9 @@ public sealed interface OrderEvent extends Message {
             List<PricedLine> removed,
             List<ReducedLine> left,
             long total,
-            Instant reducedAt)
+            Instant reducedAt,
+            @Nullable Long repriced,
+            @Nullable Boolean couponLapsed)
             implements OrderEvent {
         public OrderReduced {
             removed = List.copyOf(removed);
@@ -166,6 +184,7 @@ public sealed interface OrderEvent extends Message {
     /// @param trackingNumber of the first parcel
     /// @param parcels all of them; absent from services of the version before
     /// @param corrected true if an earlier event had the wrong carrier or number; else absent
+    /// @param lines what was sent; absent from services of the version before
     @WireName("OrderShipped")
     record OrderShipped(
             OrderId orderId,
@@ -175,7 +194,8 @@ public sealed interface OrderEvent extends Message {
             String trackingNumber,
             Instant shippedAt,
             @Nullable Boolean corrected,
-            @Nullable List<Parcel> parcels)
+            @Nullable List<Parcel> parcels,
+            @Nullable List<PricedLine> lines)
             implements OrderEvent {}
 
     /// The order was not handed to the carrier after all, and is being prepared again.
@@ -189,10 +209,60 @@ public sealed interface OrderEvent extends Message {
     record OrderDelivered(OrderId orderId, long version, CustomerId customerId, Instant deliveredAt)
             implements OrderEvent {}
 
+    /// The delivery was recorded by mistake, and the order is still on its way.
+    @WireName("DeliveryWithdrawn")
+    record DeliveryWithdrawn(
+            OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
+            implements OrderEvent {}
+
+    /// The order was marked as ready by mistake, and is being prepared again. Its code is no longer
+    /// valid.
+    @WireName("ReadinessWithdrawn")
+    record ReadinessWithdrawn(
+            OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
+            implements OrderEvent {}
+
+    /// The customer has added this unpaid order to the box of a paid one, and pays no delivery for
+    /// it.
+    ///
+    /// @param boxId the order with which the box began
+    @WireName("OrderAddedToBox")
+    record OrderAddedToBox(
+            OrderId orderId, long version, CustomerId customerId, OrderId boxId, Instant addedAt)
+            implements OrderEvent {}
+
+    /// The customer has declared the withdrawal from the purchase of these units, and will give
+    /// them back.
+    @WireName("WithdrawalRequested")
+    record WithdrawalRequested(
+            OrderId orderId,
+            long version,
+            CustomerId customerId,
+            PricedLine line,
+            Instant requestedAt)
+            implements OrderEvent {}
+
+    /// A withdrawal has ended without a refund.
+    ///
+    /// @param refused true if staff have refused it, and false if the customer keeps the wine
+    /// @param message the reason that staff wrote for the customer
+    @WireName("WithdrawalEnded")
+    record WithdrawalEnded(
+            OrderId orderId,
+            long version,
+            CustomerId customerId,
+            PricedLine line,
+            boolean refused,
+            @Nullable String message,
+            Instant endedAt)
+            implements OrderEvent {}
+
     /// The order waits for its customer in a shop.
     ///
     /// @param code shown by the customer to collect it
     /// @param collectBy afterwards the order is cancelled
+    /// @param extended true if the order was ready before, and has a later `collectBy` now; else
+    ///   absent
     @WireName("OrderReady")
     record OrderReady(
             OrderId orderId,
@@ -203,7 +273,8 @@ public sealed interface OrderEvent extends Message {
             LocalizedText storeAddress,
             LocalizedText storeHours,
             Instant collectBy,
-            Instant readyAt)
+            Instant readyAt,
+            @Nullable Boolean extended)
             implements OrderEvent {}
 
     /// The customer collected the order in the shop.
@@ -218,6 +289,12 @@ public sealed interface OrderEvent extends Message {
     ///   provider did
     /// @param message what staff wrote for the customer
     /// @param inFull true if, with all refunds so far, nothing of the payment is kept; else absent
+    /// @param removed the units that this refund is for, which are none if only the price was
+    ///   lowered; absent from services of the version before
+    /// @param kept the units that the order still has; absent from services of the version before
+    /// @param repriced as in `OrderReduced`; the refund is smaller by this amount
+    /// @param deduction what staff have chosen not to refund for the removed units, in minor units;
+    ///   absent if there is none
     @WireName("OrderRefunded")
     record OrderRefunded(
             OrderId orderId,
@@ -227,7 +304,11 @@ public sealed interface OrderEvent extends Message {
             Instant refundedAt,
             @Nullable String settlement,
             @Nullable String message,
-            @Nullable Boolean inFull)
+            @Nullable Boolean inFull,
+            @Nullable List<PricedLine> removed,
+            @Nullable List<PricedLine> kept,
+            @Nullable Long repriced,
+            @Nullable Long deduction)
             implements OrderEvent {}
 
     /// The payment provider cannot make a refund. Staff have to settle it.
@@ -258,5 +339,14 @@ public sealed interface OrderEvent extends Message {
             String reason,
             @Nullable Instant respondBy,
             Instant disputedAt)
+            implements OrderEvent {}
+
+    /// The customer's bank has decided a dispute for the customer, and has taken money back.
+    ///
+    /// @param amount in minor units
+    /// @param inFull whether the shop keeps nothing of the payment
+    @WireName("PaymentChargedBack")
+    record PaymentChargedBack(
+            OrderId orderId, long version, long amount, boolean inFull, Instant chargedBackAt)
             implements OrderEvent {}
 }

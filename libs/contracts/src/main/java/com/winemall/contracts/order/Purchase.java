@@ -2,6 +2,7 @@ package com.winemall.contracts.order;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param termsVersion of the merchant's terms that the customer was shown
 /// @param deliveryAddress on one line, without name and phone; absent from services of the version
 ///   before
+/// @param replaces the order whose bottles this one replaces at no charge; else absent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Purchase(
         List<PricedLine> lines,
@@ -22,7 +24,8 @@ public record Purchase(
         @Nullable LocalizedText storeAddress,
         boolean toAddress,
         @Nullable String termsVersion,
-        @Nullable String deliveryAddress) {
+        @Nullable String deliveryAddress,
+        @Nullable OrderId replaces) {
 
     public Purchase {
         lines = List.copyOf(lines);

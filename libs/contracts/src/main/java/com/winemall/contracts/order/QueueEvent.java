@@ -2,9 +2,12 @@ package com.winemall.contracts.order;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /// An event of a customer's place in the queue of a sale event, or on the list of an allocation.
 public sealed interface QueueEvent extends Message {
@@ -18,6 +21,9 @@ public sealed interface QueueEvent extends Message {
     long ticket();
 
     String eventName();
+
+    /// The title of the wine. It is absent if an earlier version gave the sale its units.
+    @Nullable LocalizedText wine();
 
     @Override
     default String key() {
@@ -35,7 +41,8 @@ public sealed interface QueueEvent extends Message {
             long ticket,
             String eventName,
             String message,
-            Instant at)
+            Instant at,
+            @Nullable LocalizedText wine)
             implements QueueEvent {}
 
     /// The customer joined the queue.
@@ -48,19 +55,28 @@ public sealed interface QueueEvent extends Message {
             long ticket,
             String eventName,
             long position,
-            Instant at)
+            Instant at,
+            @Nullable LocalizedText wine)
             implements QueueEvent {}
 
     /// The customer gets no units: the event closed, or fewer are left than the customer wanted.
     @WireName("QueueClosed")
     record QueueClosed(
-            EventId eventId, CustomerId customerId, long ticket, String eventName, Instant at)
+            EventId eventId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant at,
+            @Nullable LocalizedText wine)
             implements QueueEvent {}
 
     /// Units of an allocation are the customer's until a time. Sent again for another quantity.
     ///
     /// @param quantity 0 if the customer can only wish for some
     /// @param price of one unit in minor units
+    /// @param packSize the bottles in one unit; absent for single bottles
+    /// @param productId absent from services of the version before
+    /// @param message the merchant's words about the offer, if there are any
     @WireName("AllocationOffered")
     record AllocationOffered(
             EventId eventId,
@@ -70,12 +86,17 @@ public sealed interface QueueEvent extends Message {
             int quantity,
             long price,
             Instant until,
-            Instant at)
+            Instant at,
+            @Nullable LocalizedText wine,
+            @Nullable Integer packSize,
+            @Nullable ProductId productId,
+            @Nullable String message)
             implements QueueEvent {}
 
     /// The time to decide ends soon, and the customer has not.
     ///
     /// @param price of one unit in minor units
+    /// @param packSize the bottles in one unit; absent for single bottles
     @WireName("AllocationEnding")
     record AllocationEnding(
             EventId eventId,
@@ -85,18 +106,30 @@ public sealed interface QueueEvent extends Message {
             int quantity,
             long price,
             Instant until,
-            Instant at)
+            Instant at,
+            @Nullable LocalizedText wine,
+            @Nullable Integer packSize)
             implements QueueEvent {}
 
     /// The merchant has taken the customer off the list of an allocation.
     @WireName("AllocationWithdrawn")
     record AllocationWithdrawn(
-            EventId eventId, CustomerId customerId, long ticket, String eventName, Instant at)
+            EventId eventId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant at,
+            @Nullable LocalizedText wine)
             implements QueueEvent {}
 
     /// An allocation has ended without a unit for the customer's wish.
     @WireName("WishNotGranted")
     record WishNotGranted(
-            EventId eventId, CustomerId customerId, long ticket, String eventName, Instant at)
+            EventId eventId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant at,
+            @Nullable LocalizedText wine)
             implements QueueEvent {}
 }

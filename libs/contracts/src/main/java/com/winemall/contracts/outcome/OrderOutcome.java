@@ -9,6 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.Titled;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +38,8 @@ public sealed interface OrderOutcome extends Message {
     /// @param discount in minor units
     /// @param total amount to pay in minor units: subtotal - discount + delivery cost
     /// @param paymentDueAt end of the payment window
+    /// @param couponMinimum the subtotal that the redeemed coupon demands, in minor units; absent
+    ///   if there is none
     @WireName("OrderCompleted")
     record OrderCompleted(
             OrderId orderId,
@@ -48,7 +51,8 @@ public sealed interface OrderOutcome extends Message {
             long discount,
             long total,
             boolean servedFromLine,
-            Instant paymentDueAt)
+            Instant paymentDueAt,
+            @Nullable Long couponMinimum)
             implements OrderOutcome {
         public OrderCompleted {
             lines = List.copyOf(lines);
@@ -58,6 +62,7 @@ public sealed interface OrderOutcome extends Message {
     /// The order is queued for stock. Sent again when its position changes.
     ///
     /// @param position from 1
+    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("OrderAwaitingStock")
     record OrderAwaitingStock(
             OrderId orderId,
@@ -66,8 +71,9 @@ public sealed interface OrderOutcome extends Message {
             ProductId productId,
             String name,
             int position,
-            Instant waitUntil)
-            implements OrderOutcome {}
+            Instant waitUntil,
+            @Nullable String nameKo)
+            implements OrderOutcome, Titled {}
 
     /// The units of the order left the stock: the payment can be captured.
     @WireName("OrderStockCommitted")

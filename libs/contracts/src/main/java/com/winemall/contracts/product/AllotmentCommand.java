@@ -28,6 +28,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// Reserve all units of a sale event, or none, beginning with those earmarked for it. If it has
     /// an allotment with fewer units, that one grows.
     ///
+    /// @param quantity includes the units that `ReduceAllotment` has taken out, so it never falls
     /// @param price of one unit in minor units; the list price if absent
     @WireName("AllotStock")
     record AllotStock(
@@ -38,16 +39,37 @@ public sealed interface AllotmentCommand extends ProductCommand {
             @Nullable Long price)
             implements AllotmentCommand {}
 
+    /// The open sale event sells fewer units. The numbers are totals, so a repeated or late command
+    /// has no effect. Units that orders have drawn are never taken.
+    ///
+    /// @param givenBack units that go back to the stock
+    /// @param writtenOff units that leave the stock, without being for sale in between
+    /// @param reason for the last units that were written off
+    @WireName("ReduceAllotment")
+    record ReduceAllotment(
+            CommandId commandId,
+            EventId eventId,
+            int givenBack,
+            int writtenOff,
+            @Nullable String reason)
+            implements AllotmentCommand {}
+
     /// The sale event is over: return its unsold units to the stock.
     ///
     /// @param heir another sale event that gets them instead, if it is planned or open with this
     ///   product
+    /// @param writtenOff as in `ReduceAllotment`, which this command may overtake; absent if there
+    ///   are none
     @WireName("ReturnAllotment")
-    record ReturnAllotment(CommandId commandId, EventId eventId, @Nullable EventId heir)
+    record ReturnAllotment(
+            CommandId commandId,
+            EventId eventId,
+            @Nullable EventId heir,
+            @Nullable Integer writtenOff)
             implements AllotmentCommand {
 
         public ReturnAllotment(CommandId commandId, EventId eventId) {
-            this(commandId, eventId, null);
+            this(commandId, eventId, null, null);
         }
     }
 }

@@ -3,6 +3,7 @@ package com.winemall.contracts.product;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.Titled;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,14 @@ public sealed interface ProductEvent extends Message {
         return productId().toString();
     }
 
+    /// The product is sold in units of so many bottles from now on. A product for which this was
+    /// never sent is sold in single bottles.
+    ///
+    /// @param version counts these events of the product, apart from those about its stock
+    @WireName("PackSizeChanged")
+    record PackSizeChanged(ProductId productId, long version, int packSize)
+            implements ProductEvent {}
+
     /// The product is out of stock.
     @WireName("StockDepleted")
     record StockDepleted(ProductId productId, long version, String name, Instant at)
@@ -29,12 +38,20 @@ public sealed interface ProductEvent extends Message {
     /// The product is for sale again, after its queue was served.
     ///
     /// @param available units that are for sale now
+    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("StockReplenished")
     record StockReplenished(
-            ProductId productId, long version, String name, int available, Instant at)
-            implements ProductEvent {}
+            ProductId productId,
+            long version,
+            String name,
+            int available,
+            Instant at,
+            @Nullable String nameKo)
+            implements ProductEvent, Titled {}
 
     /// The factory did not accept the request after all attempts. The stock manager has to act.
+    ///
+    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("ReplenishmentFailed")
     record ReplenishmentFailed(
             ProductId productId,
@@ -45,18 +62,33 @@ public sealed interface ProductEvent extends Message {
             int attempts,
             String lastError,
             @Nullable String stockManagerEmail,
-            Instant at)
-            implements ProductEvent {}
+            Instant at,
+            @Nullable String nameKo)
+            implements ProductEvent, Titled {}
 
     /// An advertised product is out of stock: suspend its advertisement.
+    ///
+    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("AdSuspensionRequested")
     record AdSuspensionRequested(
-            ProductId productId, long version, String name, String adManagerEmail, Instant at)
-            implements ProductEvent {}
+            ProductId productId,
+            long version,
+            String name,
+            String adManagerEmail,
+            Instant at,
+            @Nullable String nameKo)
+            implements ProductEvent, Titled {}
 
     /// An advertised product is in stock again: resume its advertisement.
+    ///
+    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("AdResumptionRequested")
     record AdResumptionRequested(
-            ProductId productId, long version, String name, String adManagerEmail, Instant at)
-            implements ProductEvent {}
+            ProductId productId,
+            long version,
+            String name,
+            String adManagerEmail,
+            Instant at,
+            @Nullable String nameKo)
+            implements ProductEvent, Titled {}
 }

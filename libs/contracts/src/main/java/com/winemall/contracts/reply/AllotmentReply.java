@@ -2,6 +2,7 @@ package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +24,23 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// The units are reserved for the sale event.
     ///
+    /// @param quantity includes the units that `ReduceAllotment` has taken out
     /// @param price of one unit in minor units
+    /// @param wine its title; absent from services of the version before
     @WireName("StockAllotted")
-    record StockAllotted(CommandId commandId, EventId eventId, int quantity, long price)
+    record StockAllotted(
+            CommandId commandId,
+            EventId eventId,
+            int quantity,
+            long price,
+            @Nullable LocalizedText wine)
+            implements AllotmentReply {}
+
+    /// The allotment has become smaller.
+    ///
+    /// @param quantity all units that it has given back or written off so far
+    @WireName("AllotmentReduced")
+    record AllotmentReduced(CommandId commandId, EventId eventId, int quantity)
             implements AllotmentReply {}
 
     /// There are fewer units in stock than the event requested.
@@ -35,7 +50,8 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// The units that the event did not sell are back in stock.
     ///
-    /// @param unitsOfHeir all that the heir has now, if the command named one
+    /// @param unitsOfHeir all that the heir has now, counted as in `StockAllotted`, if the command
+    ///   named one
     @WireName("AllotmentReturned")
     record AllotmentReturned(
             CommandId commandId, EventId eventId, int quantity, @Nullable Integer unitsOfHeir)

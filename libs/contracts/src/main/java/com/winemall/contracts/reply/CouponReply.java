@@ -4,6 +4,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WireName;
+import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about an order's coupon.
 public sealed interface CouponReply extends SagaReply {
@@ -15,8 +16,10 @@ public sealed interface CouponReply extends SagaReply {
     /// The coupon is redeemed for the order.
     ///
     /// @param discount in minor units, at most the subtotal
+    /// @param minimumSubtotal that the coupon demands, in minor units; absent if it has none
     @WireName("CouponRedeemed")
-    record CouponRedeemed(CommandId commandId, OrderId orderId, long discount)
+    record CouponRedeemed(
+            CommandId commandId, OrderId orderId, long discount, @Nullable Long minimumSubtotal)
             implements CouponReply {}
 
     /// The coupon cannot be used for the order.

@@ -6,9 +6,11 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.Titled;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about an order's stock.
 public sealed interface StockReply extends SagaReply {
@@ -48,6 +50,7 @@ public sealed interface StockReply extends SagaReply {
     /// `StockReserved` or `StockRejected` with the same command id.
     ///
     /// @param position from 1
+    /// @param nameKo the Korean title; absent from services of the version before
     @WireName("StockAwaited")
     record StockAwaited(
             CommandId commandId,
@@ -55,8 +58,9 @@ public sealed interface StockReply extends SagaReply {
             ProductId productId,
             String name,
             int position,
-            Instant waitUntil)
-            implements StockReply {}
+            Instant waitUntil,
+            @Nullable String nameKo)
+            implements StockReply, Titled {}
 
     /// The units of the order left the stock.
     @WireName("StockCommitted")

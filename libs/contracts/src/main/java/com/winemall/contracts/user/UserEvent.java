@@ -23,6 +23,7 @@ public sealed interface UserEvent extends Message {
     /// A member registered.
     ///
     /// @param locale `ko` or `en`: language of the member's e-mails
+    /// @param membership absent from services of the version before
     @WireName("CustomerRegistered")
     record CustomerRegistered(
             CustomerId customerId,
@@ -30,10 +31,25 @@ public sealed interface UserEvent extends Message {
             String email,
             String name,
             String locale,
-            Instant at)
-            implements UserEvent {}
+            Instant at,
+            @Nullable Membership membership)
+            implements UserEvent {
 
-    /// A member changed their name or language.
+        /// Without a membership.
+        public CustomerRegistered(
+                CustomerId customerId,
+                long version,
+                String email,
+                String name,
+                String locale,
+                Instant at) {
+            this(customerId, version, email, name, locale, at, null);
+        }
+    }
+
+    /// A member's address, name, language or membership has changed.
+    ///
+    /// @param membership absent from services of the version before
     @WireName("CustomerChanged")
     record CustomerChanged(
             CustomerId customerId,
@@ -41,17 +57,40 @@ public sealed interface UserEvent extends Message {
             String email,
             String name,
             String locale,
-            Instant at)
-            implements UserEvent {}
+            Instant at,
+            @Nullable Membership membership)
+            implements UserEvent {
 
-    /// A member became a VIP by a paid order of 100 units or more.
+        /// Without a membership.
+        public CustomerChanged(
+                CustomerId customerId,
+                long version,
+                String email,
+                String name,
+                String locale,
+                Instant at) {
+            this(customerId, version, email, name, locale, at, null);
+        }
+    }
+
+    /// A member became a VIP by a paid order of 100 bottles or more.
     @WireName("CustomerBecameVip")
     record CustomerBecameVip(CustomerId customerId, long version, OrderId orderId, Instant at)
             implements UserEvent {}
 
     /// A member closed the account. Delete their personal data.
+    ///
+    /// @param contact may be kept only while the shop owes the customer money or wine; absent from
+    ///   services of the version before
     @WireName("CustomerLeft")
-    record CustomerLeft(CustomerId customerId, long version, Instant at) implements UserEvent {}
+    record CustomerLeft(CustomerId customerId, long version, Instant at, @Nullable Contact contact)
+            implements UserEvent {
+
+        /// Without a contact.
+        public CustomerLeft(CustomerId customerId, long version, Instant at) {
+            this(customerId, version, at, null);
+        }
+    }
 
     /// A request for a mail with a link. Its token opens the member's account, so it has a topic
     /// that only notification-service may read. Earlier versions sent it with the other events.
@@ -78,6 +117,19 @@ public sealed interface UserEvent extends Message {
     /// @param token for the link `/reset?token=`
     @WireName("PasswordResetRequested")
     record PasswordResetRequested(
+            CustomerId customerId,
+            long version,
+            String email,
+            String locale,
+            String token,
+            Instant at)
+            implements LinkRequest {}
+
+    /// The owner of an imported account is to claim it.
+    ///
+    /// @param token for the link `/claim?token=`
+    @WireName("AccountClaimRequested")
+    record AccountClaimRequested(
             CustomerId customerId,
             long version,
             String email,

@@ -8,8 +8,10 @@ end
 if current_state == 'CLOSED' then
   return { 'DONE', {} }
 end
+-- After a pool has shrunk, `free` is negative until Redis has ended the admissions that PostgreSQL has
+-- released or refused.
 local more = quantity - number('quantity')
-if more > 0 then
+if more ~= 0 then
   add('quantity', more)
   add('free', more)
 end

@@ -1,7 +1,9 @@
 package com.winemall.starter.audit;
 
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
+import com.winemall.starter.jdbc.SqlArrays;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.constraints.Max;
@@ -10,9 +12,13 @@ import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,31 +38,61 @@ class AuditController {
     private final JdbcClient jdbc;
     private final ObjectProvider<Invariant> invariants;
     private final ObjectProvider<Comparison> comparisons;
+    private final ObjectProvider<AuditChanges> changes;
     private final Map<String, AuditFacts> facts;
 
     AuditController(
             JdbcClient jdbc,
             ObjectProvider<Invariant> invariants,
             ObjectProvider<Comparison> comparisons,
+            ObjectProvider<AuditChanges> changes,
             ObjectProvider<AuditFacts> facts) {
         this.jdbc = jdbc;
         this.invariants = invariants;
         this.comparisons = comparisons;
+        this.changes = changes;
         this.facts = facts.stream().collect(toMap(AuditFacts::name, each -> each));
     }
 
+    /// @param since checks only what has changed since then; without it, everything is checked
+    /// @param suspects are checked even if they have not changed
     @GetMapping("/audit/checks")
-    List<Check> checks() {
+    List<Check> checks(
+            @RequestParam(required = false) @Nullable Instant since,
+            @RequestParam(defaultValue = "") Set<UUID> suspects) {
+        Set<UUID> ids = new HashSet<>(suspects);
+        if (since != null) {
+            ids.addAll(changes(since));
+        }
+        var scope = scope(since == null, ids);
         return Stream.concat(
-                        invariants.orderedStream().map(this::check),
+                        invariants.orderedStream().map(invariant -> check(invariant, scope)),
                         comparisons.orderedStream().map(Comparison::compare))
                 .toList();
     }
 
+    @GetMapping("/audit/changes")
+    Set<UUID> changes(@RequestParam Instant since) {
+        return changes.stream()
+                .flatMap(each ->
+                        jdbc
+                                .sql(
+                                        "select distinct id from ("
+                                                + each.query()
+                                                + ") changed (id) where id is not null")
+                                .param("since", since.atOffset(ZoneOffset.UTC))
+                                .query(UUID.class)
+                                .set()
+                                .stream())
+                .collect(toSet());
+    }
+
+    /// @param ids returns only the facts about these; without any, all facts are returned
     /// @param after the last id of the page before
     @GetMapping("/audit/{name}")
     List<Map<String, @Nullable Object>> facts(
             @PathVariable String name,
+            @RequestParam(defaultValue = "") Set<UUID> ids,
             @RequestParam(defaultValue = "00000000-0000-0000-0000-000000000000") UUID after,
             @RequestParam(defaultValue = "5000") @Min(1) @Max(5000) int limit) {
         var found = facts.get(name);
@@ -64,19 +100,26 @@ class AuditController {
             throw new ProblemException(CommonProblem.NOT_FOUND, "There are no facts named " + name);
         }
         return jdbc.sql(found.query())
+                .params(scope(ids.isEmpty(), ids))
                 .param("after", after)
                 .param("limit", limit)
                 .query(AuditController::fact)
                 .list();
     }
 
-    private Check check(Invariant invariant) {
+    /// PostgreSQL plans a query for these values, and so uses an index unless `all` is true.
+    private static Map<String, Object> scope(boolean all, Set<UUID> ids) {
+        return Map.of("all", all, "ids", SqlArrays.texts(ids, id -> id));
+    }
+
+    private Check check(Invariant invariant, Map<String, Object> scope) {
         var offenders =
                 jdbc.sql(
                                 "select offender, count(*) over () as total from ("
                                         + invariant.offenders()
                                         + ") found (offender) limit :shown")
-                        .param("shown", Check.OFFENDERS_SHOWN_MAX)
+                        .params(scope)
+                        .param("shown", Check.OFFENDERS_NAMED_MAX)
                         .query(new SimplePropertyRowMapper<>(Offender.class))
                         .list();
         return Check.of(

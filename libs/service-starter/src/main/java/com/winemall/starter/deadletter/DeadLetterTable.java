@@ -156,6 +156,28 @@ final class DeadLetterTable {
         return find(letter.id()).orElseThrow();
     }
 
+    /// Deletes dead letters that were redriven or discarded before this time, with their actions.
+    ///
+    /// @return how many were deleted
+    int deleteSettled(Instant before, int max) {
+        return jdbc.sql(
+                        """
+                        with old as materialized (
+                            select id from dead_letter
+                            where status <> 'WAITING' and given_up_at < :before
+                              and not exists (select from dead_letter_action
+                                              where dead_letter_id = dead_letter.id and at >= :before)
+                            limit :max
+                            for update skip locked),
+                        actions as (
+                            delete from dead_letter_action using old where dead_letter_id = old.id)
+                        delete from dead_letter using old where dead_letter.id = old.id
+                        """)
+                .param("before", utc(before))
+                .param("max", max)
+                .update();
+    }
+
     /// Number of waiting dead letters by topic and consumer.
     List<Waiting> waiting() {
         return jdbc.sql(

@@ -21,7 +21,7 @@ import org.springframework.kafka.core.KafkaAdmin.NewTopics;
 /// Runs a consumer for each [PollListener] bean.
 @AutoConfiguration(after = KafkaAutoConfiguration.class)
 @EnableConfigurationProperties(MessagingProperties.class)
-@Import({MessagePublisher.class, PollConsumers.class})
+@Import({HandledOffsets.class, MessagePublisher.class, PollConsumers.class})
 public class MessagingAutoConfiguration {
 
     @Bean

@@ -29,6 +29,7 @@ public final class PollConsumers implements SmartLifecycle {
     private final List<PollConsumer<?>> consumers;
     private final List<ConcurrentMessageListenerContainer<String, byte[]>> containers;
     private final ConsumerGroupLeaver groups;
+    private final HandledOffsets handled;
 
     /// @throws IllegalStateException if two consumers have the same name, and so the same group
     PollConsumers(
@@ -41,6 +42,7 @@ public final class PollConsumers implements SmartLifecycle {
             TransactionOperations transaction,
             MessagePublisher publisher,
             MessageTracing tracing,
+            HandledOffsets handled,
             MessagingProperties properties,
             MeterRegistry meters,
             Clock clock) {
@@ -68,9 +70,11 @@ public final class PollConsumers implements SmartLifecycle {
         }
         this.containers =
                 all.stream()
+                        .map(listener -> new ReplayFilter(listener, handled))
                         .map(listener -> container(service, listener, factory, properties))
                         .toList();
         this.groups = new ConsumerGroupLeaver(admin);
+        this.handled = handled;
     }
 
     /// Gives a dead letter to the consumer that could not handle it, in the caller's transaction.
@@ -98,6 +102,7 @@ public final class PollConsumers implements SmartLifecycle {
     @Override
     public void stop() {
         containers.forEach(ConcurrentMessageListenerContainer::stop);
+        handled.storeAdded();
         groups.leave(containers.stream().flatMap(PollConsumers::member).toList());
     }
 

@@ -17,10 +17,11 @@ public class MigrationsAutoConfiguration {
 
     @Bean
     FlywayMigrationStrategy migrationStrategy(Settings settings, Clock clock) {
-        return switch (settings.migrations()) {
-            case RUN, ONLY -> Flyway::migrate;
-            case AWAIT -> new AwaitedSchema(settings.migrationsAwaitMax(), clock);
-        };
+        return new CheckedMigration(
+                switch (settings.migrations()) {
+                    case RUN, ONLY -> Flyway::migrate;
+                    case AWAIT -> new AwaitedSchema(settings.migrationsAwaitMax(), clock);
+                });
     }
 
     /// @param migrations whether this process migrates the schema

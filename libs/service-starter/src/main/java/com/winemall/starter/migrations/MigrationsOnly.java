@@ -1,10 +1,12 @@
 package com.winemall.starter.migrations;
 
+import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,6 +30,8 @@ final class MigrationsOnly
         try (var migrating = new AnnotationConfigApplicationContext()) {
             migrating.setEnvironment(environment);
             migrating.register(Migrating.class);
+            migrating.registerBean(
+                    FlywayMigrationStrategy.class, () -> new CheckedMigration(Flyway::migrate));
             migrating.refresh();
         }
         log.info("schema migrated");

@@ -1,4 +1,4 @@
-/// Schema migrations during a rollout.
+/// Schema migrations during a rollout, and the checks of the database that come before them.
 @NullMarked
 package com.winemall.starter.migrations;
 

@@ -1,6 +1,7 @@
 package com.winemall.starter.secret;
 
 import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.LocalMall;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;

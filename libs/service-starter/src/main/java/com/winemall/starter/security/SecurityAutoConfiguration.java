@@ -66,10 +66,12 @@ public class SecurityAutoConfiguration {
                 .sessionManagement(
                         session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> {
-                    requests.requestMatchers("/actuator/**", "/v3/api-docs/**", "/error")
+                    requests.requestMatchers(
+                                    "/actuator/**", "/v3/api-docs/**", "/error", "/shop-settings")
                             .permitAll();
                     requests.requestMatchers("/audit/**").hasAnyRole("ADMIN", "AUDITOR");
-                    requests.requestMatchers("/dead-letters/**").hasRole("ADMIN");
+                    requests.requestMatchers("/dead-letters/**", "/repairs/**", "/database/**")
+                            .hasRole("ADMIN");
                     rules.orderedStream().forEach(rule -> rule.apply(requests));
                     requests.anyRequest().authenticated();
                 })

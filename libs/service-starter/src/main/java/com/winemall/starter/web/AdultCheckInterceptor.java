@@ -1,6 +1,6 @@
 package com.winemall.starter.web;
 
-import com.winemall.tokens.AdultsOnly;
+import com.winemall.settings.AdultsOnly;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.servlet.HandlerInterceptor;
@@ -25,21 +25,19 @@ final class AdultCheckInterceptor implements HandlerInterceptor {
     }
 
     static void register(InterceptorRegistry registry, AgeCheck age) {
-        if (age.adultCheck() != AdultsOnly.OFF) {
-            registry.addInterceptor(new AdultCheckInterceptor(age, true)).addPathPatterns(ORDERING);
-        }
-        if (age.adultCheck() == AdultsOnly.ACCESS) {
-            registry.addInterceptor(new AdultCheckInterceptor(age, false))
-                    .addPathPatterns(CATALOGUE);
-        }
+        registry.addInterceptor(new AdultCheckInterceptor(age, true)).addPathPatterns(ORDERING);
+        registry.addInterceptor(new AdultCheckInterceptor(age, false)).addPathPatterns(CATALOGUE);
     }
 
     @Override
     public boolean preHandle(
             HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (!forOrdering) {
+        var adultCheck = age.adultCheck().get();
+        if (!forOrdering && adultCheck == AdultsOnly.ACCESS) {
             age.requireForCatalogue(CallerArgumentResolver.current());
-        } else if (request.getMethod().equals("POST")) {
+        } else if (forOrdering
+                && adultCheck != AdultsOnly.OFF
+                && request.getMethod().equals("POST")) {
             age.requireForOrdering(CallerArgumentResolver.current());
         }
         return true;

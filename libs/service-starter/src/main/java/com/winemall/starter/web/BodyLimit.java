@@ -5,6 +5,8 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Locale;
+import java.util.Set;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -13,10 +15,13 @@ import org.springframework.web.util.ContentCachingRequestWrapper;
 /// Refuses request bodies that are too large, with or without a `Content-Length`, and those whose
 /// type is a wildcard. Spring MVC would answer the latter with status 500.
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)
-final class BodyLimit extends OncePerRequestFilter {
+public final class BodyLimit extends OncePerRequestFilter {
+
+    /// The limit of a file that is imported. The gateway grants it only to staff.
+    public static final int FILE_BYTES_MAX = 16 * 1024 * 1024;
 
     private static final int BYTES_MAX = 256 * 1024;
-    private static final String DETAIL = "The body may have at most " + BYTES_MAX + " bytes";
+    private static final Set<String> FILE_TYPES = Set.of("application/octet-stream", "text/csv");
 
     private final ProblemAnswers answers;
 
@@ -29,31 +34,37 @@ final class BodyLimit extends OncePerRequestFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         long length = request.getContentLengthLong();
-        if (length > BYTES_MAX) {
-            answers.write(request, response, CommonProblem.PAYLOAD_TOO_LARGE, DETAIL);
-        } else if (hasWildcardType(request)) {
+        var type = typeOf(request);
+        int limit = FILE_TYPES.contains(type) ? FILE_BYTES_MAX : BYTES_MAX;
+        if (length > limit) {
+            answers.write(request, response, CommonProblem.PAYLOAD_TOO_LARGE, detail(limit));
+        } else if (type.contains("*")) {
             answers.write(
                     request,
                     response,
                     CommonProblem.UNSUPPORTED_MEDIA_TYPE,
                     "The Content-Type must name one type");
         } else {
-            chain.doFilter(length < 0 ? limited(request) : request, response);
+            chain.doFilter(length < 0 ? limited(request, limit) : request, response);
         }
     }
 
-    private static boolean hasWildcardType(HttpServletRequest request) {
+    private static String typeOf(HttpServletRequest request) {
         var type = request.getContentType();
-        return type != null && type.split(";", 2)[0].contains("*");
+        return type == null ? "" : type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    }
+
+    private static String detail(int limit) {
+        return "The body may have at most " + limit + " bytes";
     }
 
     /// Wraps a request without a `Content-Length`, so that reading its body fails once the limit is
     /// exceeded.
-    private static HttpServletRequest limited(HttpServletRequest request) {
-        return new ContentCachingRequestWrapper(request, BYTES_MAX) {
+    private static HttpServletRequest limited(HttpServletRequest request, int bytesMax) {
+        return new ContentCachingRequestWrapper(request, bytesMax) {
             @Override
             protected void handleContentOverflow(int limit) {
-                throw new ProblemException(CommonProblem.PAYLOAD_TOO_LARGE, DETAIL);
+                throw new ProblemException(CommonProblem.PAYLOAD_TOO_LARGE, detail(limit));
             }
         };
     }

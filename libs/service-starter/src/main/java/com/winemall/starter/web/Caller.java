@@ -1,5 +1,6 @@
 package com.winemall.starter.web;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
@@ -22,6 +23,7 @@ import org.springframework.security.oauth2.jwt.Jwt;
 /// @param confirmedAt when the e-mail address was first confirmed; null if the token does not say
 /// @param mailbox an opaque value that is the same for e-mail addresses that probably reach the
 ///   same mailbox; null if the token does not have it
+/// @param groups the merchant's groups that the caller was in when the token was issued
 public record Caller(
         CustomerId id,
         String name,
@@ -31,14 +33,24 @@ public record Caller(
         Grade grade,
         AccountPeriod period,
         @Nullable Instant confirmedAt,
-        @Nullable String mailbox) {
+        @Nullable String mailbox,
+        Set<CustomerGroupId> groups) {
+
+    /// The claim with the ids of the member's groups. It is absent if there are none.
+    public static final String GROUPS_CLAIM = "groups";
 
     public Caller {
         roles = Set.copyOf(roles);
+        groups = Set.copyOf(groups);
     }
 
     public boolean has(Role role) {
         return roles.contains(role) || roles.contains(Role.ADMIN);
+    }
+
+    /// How a log names the member of staff who has decided something.
+    public String nameAndId() {
+        return name + " (" + id + ")";
     }
 
     /// Whether the caller has any role beside that of a customer.
@@ -74,7 +86,17 @@ public record Caller(
                         token.getClaimAsInstant(AccountPeriod.FROM),
                         token.getClaimAsInstant(AccountPeriod.UNTIL)),
                 token.getClaimAsInstant("confirmed_at"),
-                token.getClaimAsString("mailbox"));
+                token.getClaimAsString("mailbox"),
+                groupsOf(token));
+    }
+
+    private static Set<CustomerGroupId> groupsOf(Jwt token) {
+        var ids = token.getClaimAsStringList(GROUPS_CLAIM);
+        return ids == null
+                ? Set.of()
+                : ids.stream()
+                        .map(id -> new CustomerGroupId(UUID.fromString(id)))
+                        .collect(Collectors.toSet());
     }
 
     /// A newer user-service may issue a grade that this service does not know. It counts as

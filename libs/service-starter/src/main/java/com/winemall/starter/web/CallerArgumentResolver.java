@@ -9,7 +9,8 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/// Provides the [Caller] parameter of controller methods.
+/// Provides the [Caller] parameter of controller methods. In a public call it can be `@Nullable`,
+/// and is then null for a visitor who is not logged in.
 final class CallerArgumentResolver implements HandlerMethodArgumentResolver {
 
     @Override
@@ -23,7 +24,10 @@ final class CallerArgumentResolver implements HandlerMethodArgumentResolver {
             @Nullable ModelAndViewContainer container,
             NativeWebRequest request,
             @Nullable WebDataBinderFactory binders) {
-        return current();
+        var authentication = SecurityContextHolder.getContext().getAuthentication();
+        return parameter.isOptional() && !(authentication instanceof JwtAuthenticationToken)
+                ? null
+                : current();
     }
 
     /// @throws ProblemException `UNAUTHENTICATED`

@@ -29,8 +29,17 @@ public interface CommonProblem {
                     "IDEMPOTENCY_KEY_REUSED",
                     422,
                     "The idempotency key belongs to another request");
+    Problem UNREADABLE_PHOTO =
+            new Problem("UNREADABLE_PHOTO", 422, "The shop cannot use this photo");
     Problem TOO_MANY_REQUESTS = new Problem("TOO_MANY_REQUESTS", 429, "Too many requests");
     Problem INTERNAL_ERROR = new Problem("INTERNAL_ERROR", 500, "Internal error");
     Problem SERVICE_UNAVAILABLE =
             new Problem("SERVICE_UNAVAILABLE", 503, "Temporarily unavailable");
+
+    /// A database has lost transactions, and no operator has resolved that yet (ADR 68).
+    Problem SELLING_STOPPED =
+            new Problem(
+                    "SELLING_STOPPED",
+                    503,
+                    "The shop has stopped selling while it checks its records");
 }

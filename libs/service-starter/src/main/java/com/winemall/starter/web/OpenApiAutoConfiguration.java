@@ -16,7 +16,9 @@ import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,8 @@ public class OpenApiAutoConfiguration {
         SpringDocUtils.getConfig()
                 .addRequestWrapperToIgnore(Caller.class, Jwt.class)
                 .replaceWithSchema(StreamingResponseBody.class, of("string").format("binary"))
+                .replaceWithSchema(ZoneId.class, of("string"))
+                .replaceWithSchema(Currency.class, of("string"))
                 .replaceWithSchema(byte[].class, of("string").format("binary"));
     }
 

@@ -1,6 +1,7 @@
 package com.winemall.starter.web;
 
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.messaging.Outage;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.ConstraintViolationException;
 import java.sql.SQLException;
@@ -80,7 +81,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         TransactionSystemException.class,
         GroupCommit.Overloaded.class
     })
-    ResponseEntity<Object> unavailable(RuntimeException e, HttpServletRequest request) {
+    ResponseEntity<Object> unavailable(Exception e, HttpServletRequest request) {
         log.warn("request failed: database or Kafka unavailable", e);
         return answer(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment", request);
     }
@@ -92,6 +93,11 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<Object> unexpected(Exception e, HttpServletRequest request) {
+        // Some outages have no exception type of their own, such as a database that is read-only
+        // after a failover.
+        if (Outage.isCauseOf(e)) {
+            return unavailable(e, request);
+        }
         if (NestedExceptionUtils.getMostSpecificCause(e) instanceof SQLException refusal
                 && INVALID_CHARACTER.equals(refusal.getSQLState())) {
             return invalid(

@@ -1,5 +1,6 @@
 package com.winemall.starter.web;
 
+import com.winemall.settings.CurrentSettings;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -18,7 +19,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /// Problem answers, the limit of request bodies, and the [Caller] of controllers.
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
-@EnableConfigurationProperties({WebAutoConfiguration.WebProperties.class, AgeCheck.class})
+@EnableConfigurationProperties(WebAutoConfiguration.WebProperties.class)
 @Import({
     BodyLimit.class,
     Drain.class,
@@ -29,9 +30,14 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 })
 public class WebAutoConfiguration {
 
-    /// Registers the [Caller] parameter, the [Patch] rules and the age check. It also removes the
-    /// converter for YAML: springdoc brings a YAML library, and Spring would then accept request
-    /// bodies in YAML.
+    @Bean
+    AgeCheck ageCheck(CurrentSettings settings) {
+        return new AgeCheck(() -> settings.get().age().adultCheck());
+    }
+
+    /// Registers the [Caller] parameter, the rules of [Patch] and [StrictBody], and the age check.
+    /// It also removes the converter for YAML: springdoc brings a YAML library, and Spring would
+    /// then accept request bodies in YAML.
     @Bean
     WebMvcConfigurer callersAndJsonOnly(AgeCheck age) {
         return new WebMvcConfigurer() {
@@ -45,6 +51,7 @@ public class WebAutoConfiguration {
                 builder.configureMessageConverters(converter -> {
                     if (converter instanceof JacksonJsonHttpMessageConverter json) {
                         Patch.register(json);
+                        StrictBody.register(json);
                     }
                 });
             }

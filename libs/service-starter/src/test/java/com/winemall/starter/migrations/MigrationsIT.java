@@ -2,6 +2,7 @@ package com.winemall.starter.migrations;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.test.Backends;
@@ -69,6 +70,42 @@ class MigrationsIT {
         var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
 
         assertThat(ended.exitCode()).as(ended.said()).isZero();
+    }
+
+    @Test
+    void an_older_version_refuses_data_that_it_cannot_handle_and_names_the_backup()
+            throws Exception {
+        flyway.migrate();
+        addHolidays();
+        jdbc.sql("insert into holiday values (now())").update();
+
+        var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
+
+        assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
+        assertThat(ended.said())
+                .contains("cannot handle: a holiday (migration 1000)")
+                .contains("restore the last backup from before 2026-03-05T04:00:12Z");
+    }
+
+    @Test
+    void neither_added_columns_nor_unused_features_nor_known_data_stop_a_version() {
+        var checked = new CheckedMigration(_ -> {});
+        checked.migrate(flyway);
+        flyway.migrate();
+        addHolidays();
+        jdbc.sql("alter table effect add column colour text").update();
+        jdbc.sql("select record_rewind()").query().singleRow();
+
+        assertThatCode(() -> checked.migrate(flyway)).doesNotThrowAnyException();
+    }
+
+    /// A migration of a later version, with its guard.
+    private void addHolidays() {
+        noteMigration(1000, "1000");
+        jdbc.sql("create table holiday (until timestamptz)").update();
+        jdbc.sql(
+                        "insert into version_guard values ('1000', 'a holiday', 'select from holiday', '2026-03-05T04:00:12.5Z')")
+                .update();
     }
 
     @Test

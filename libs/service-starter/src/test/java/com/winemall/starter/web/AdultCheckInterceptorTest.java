@@ -2,7 +2,7 @@ package com.winemall.starter.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.tokens.AdultsOnly;
+import com.winemall.settings.AdultsOnly;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -63,7 +63,7 @@ class AdultCheckInterceptorTest {
 
     private static String outcome(AdultsOnly setting, String method, String path) throws Exception {
         var registry = new Registry();
-        AdultCheckInterceptor.register(registry, new AgeCheck(setting));
+        AdultCheckInterceptor.register(registry, new AgeCheck(() -> setting));
         var request = new MockHttpServletRequest(method, path);
         ServletRequestPathUtils.parseAndCache(request);
         try {

@@ -281,6 +281,14 @@ class ProblemsIT {
     }
 
     @Test
+    void a_read_only_database_is_503() {
+        var answer = stranger.get("/open/replica");
+
+        assertProblem(answer, 503, "SERVICE_UNAVAILABLE", "/open/replica");
+        assertThat(answer.header("Retry-After")).isNotEmpty();
+    }
+
+    @Test
     void the_error_path_is_404() {
         assertProblem(stranger.get("/error"), 404, "NOT_FOUND", "/error");
     }

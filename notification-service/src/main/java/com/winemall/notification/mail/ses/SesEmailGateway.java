@@ -2,14 +2,12 @@ package com.winemall.notification.mail.ses;
 
 import com.winemall.notification.mail.Email;
 import com.winemall.notification.mail.EmailGateway;
+import com.winemall.notification.mail.FromAddress;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.SendResult;
-import com.winemall.settings.InvalidSetting;
-import com.winemall.settings.Merchant;
+import com.winemall.settings.CurrentSettings;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.springframework.stereotype.Component;
+import java.util.stream.Stream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
 import software.amazon.awssdk.services.sesv2.model.BadRequestException;
@@ -25,29 +23,21 @@ import software.amazon.awssdk.services.sesv2.model.SendEmailRequest;
 import software.amazon.awssdk.services.sesv2.model.SesV2Exception;
 
 /// Amazon SES, API version 2.
-@Component
 class SesEmailGateway implements EmailGateway {
 
-    /// This header has the same value in both copies of a mail that an operator sent again.
-    static final String MAIL_ID_HEADER = "X-WineMall-Mail-Id";
-
     private static final String UTF_8 = "UTF-8";
-    private static final int REASON_LENGTH_MAX = 500;
 
     private final SesV2Client ses;
     private final SesSettings settings;
-    private final String from;
-    private final String replyTo;
+    private final FromAddress from;
+    private final CurrentSettings shop;
 
-    SesEmailGateway(SesV2Client ses, SesSettings settings, MailSettings mails, Merchant merchant) {
+    SesEmailGateway(
+            SesV2Client ses, SesSettings settings, MailSettings mails, CurrentSettings shop) {
         this.ses = ses;
         this.settings = settings;
-        this.from = mails.from();
-        this.replyTo =
-                InvalidSetting.require(
-                        "winemall.merchant.email",
-                        merchant.email(),
-                        "Set it to the address that reads customers' replies");
+        this.from = new FromAddress(mails, shop);
+        this.shop = shop;
     }
 
     @Override
@@ -79,8 +69,8 @@ class SesEmailGateway implements EmailGateway {
                         .headers(headers(email))
                         .build();
         return SendEmailRequest.builder()
-                .fromEmailAddress(from)
-                .replyToAddresses(replyTo)
+                .fromEmailAddress(from.withName().toString())
+                .replyToAddresses(Stream.ofNullable(shop.get().merchant().email()).toList())
                 .destination(Destination.builder().toAddresses(email.to()).build())
                 .content(EmailContent.builder().simple(message).build())
                 .emailTags(tag("mail-id", mailId), tag("kind", email.kind().name()))
@@ -88,15 +78,10 @@ class SesEmailGateway implements EmailGateway {
                 .build();
     }
 
-    /// The two headers of RFC 8058 let a mail program unsubscribe with one request.
     private static List<MessageHeader> headers(Email email) {
-        var mailId = header(MAIL_ID_HEADER, email.mail().toString());
-        return email.unsubscribe() == null
-                ? List.of(mailId)
-                : List.of(
-                        mailId,
-                        header("List-Unsubscribe", "<" + email.unsubscribe() + ">"),
-                        header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"));
+        return email.headers().entrySet().stream()
+                .map(it -> header(it.getKey(), it.getValue()))
+                .toList();
     }
 
     private static MessageHeader header(String name, String value) {
@@ -111,7 +96,6 @@ class SesEmailGateway implements EmailGateway {
         return Content.builder().data(text).charset(UTF_8).build();
     }
 
-    /// Describes the error without the recipient's address, which SES repeats in its messages.
     private static String reason(SdkException e, Email email) {
         var message =
                 e instanceof SesV2Exception answer && answer.awsErrorDetails() != null
@@ -119,12 +103,6 @@ class SesEmailGateway implements EmailGateway {
                                 + ": "
                                 + answer.awsErrorDetails().errorMessage()
                         : e.getClass().getSimpleName() + ": " + e.getMessage();
-        var anonymous =
-                Pattern.compile(Pattern.quote(email.to()), Pattern.CASE_INSENSITIVE)
-                        .matcher(message)
-                        .replaceAll(Matcher.quoteReplacement("<recipient>"));
-        return anonymous.length() <= REASON_LENGTH_MAX
-                ? anonymous
-                : anonymous.substring(0, REASON_LENGTH_MAX);
+        return email.reason(message);
     }
 }

@@ -37,6 +37,8 @@ final class MailTemplates {
                 Mustache.compiler()
                         .withFormatter(formatter)
                         .withLoader(file -> new StringReader(Styles.inline(read(file))))
+                        // A shop that is being set up has not named its seller yet.
+                        .nullValue("")
                         .emptyStringIsFalse(true);
         for (var kind : MailKind.values()) {
             templates.put(kind, compile(kind, compiler));

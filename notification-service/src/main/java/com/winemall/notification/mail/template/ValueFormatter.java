@@ -4,6 +4,7 @@ import com.samskivert.mustache.Mustache;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.notification.mail.Amount;
 import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.Quantity;
 import com.winemall.notification.mail.TimeOfDay;
 import com.winemall.settings.ShopCurrency;
 import java.time.Duration;
@@ -45,12 +46,22 @@ final class ValueFormatter implements Mustache.Formatter {
             case Amount amount -> currency.format(amount.units(), language.locale());
             case Instant instant -> dateTime.format(instant);
             case TimeOfDay time -> timeOfDay.format(time.at());
+            case Quantity quantity -> words(quantity);
             case Duration duration -> words(duration);
             case Integer number -> String.format(language.locale(), "%,d", number);
             case LocalizedText text -> language == MailLanguage.KO ? text.ko() : text.en();
             case Enum<?> constant -> sentence(constant);
             default -> value.toString();
         };
+    }
+
+    private String words(Quantity quantity) {
+        int count = quantity.units().count();
+        var key =
+                (quantity.packSize() == null ? "Quantity.bottle" : "Quantity.case")
+                        + (count == 1 ? "" : "s");
+        return String.format(
+                language.locale(), sentences.getString(key), count, quantity.packSize());
     }
 
     /// Formats a duration in its largest fitting unit, rounded down. Thirty seconds are added

@@ -9,6 +9,7 @@ import com.winemall.notification.mail.MailKind;
 import com.winemall.notification.mail.SendResult;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.mail.ses.SesServer.Answer;
+import com.winemall.settings.Providers;
 import java.net.URI;
 import java.util.Map;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mock.env.MockEnvironment;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
 
 class SesEmailGatewayTest {
@@ -48,7 +50,7 @@ class SesEmailGatewayTest {
         assertThat(server.requestsTo(ADDRESS))
                 .singleElement()
                 .satisfies(request -> {
-                    assertThat(request.from()).isEqualTo("WineMall <no-reply@winemall.test>");
+                    assertThat(request.from()).isEqualTo("Test Cellar <no-reply@winemall.test>");
                     assertThat(request.subject()).isEqualTo("주문이 접수되었습니다");
                     assertThat(request.text()).isEqualTo("안녕하세요");
                     assertThat(request.html()).isEqualTo("<p>안녕하세요</p>");
@@ -203,10 +205,34 @@ class SesEmailGatewayTest {
                 .hasMessage("winemall.mail.ses.access-key and secret-key have to be set together");
     }
 
+    @Test
+    void a_real_shop_does_not_start_with_the_address_of_the_simulator() {
+        var settings =
+                new SesSettings(
+                        URI.create("http://simulators:8025"), "eu-west-3", "key", "secret", null);
+
+        assertThatThrownBy(() ->
+                        new SesConfiguration()
+                                .ses(settings, TestSettings.with(Map.of()), choosing("SES")))
+                .hasMessageStartingWith("winemall.mail.ses.endpoint does not use HTTPS");
+    }
+
+    @Test
+    void the_simulator_is_not_replaced_by_amazon_if_its_address_is_missing() {
+        var settings = new SesSettings(null, "eu-west-3", null, null, null);
+
+        assertThatThrownBy(() -> settings.checkEndpoint(true))
+                .hasMessage("winemall.mail.ses.endpoint is not set");
+    }
+
+    private static MockEnvironment choosing(String provider) {
+        return new MockEnvironment().withProperty(Providers.MAIL, provider);
+    }
+
     private static SesEmailGateway gateway(URI endpoint, String sendTimeout) {
         var settings = new SesSettings(endpoint, "ap-northeast-2", "key", "secret", "mails");
         var mails = TestSettings.with(Map.of("send-timeout", sendTimeout));
-        SesV2Client client = new SesConfiguration().ses(settings, mails);
-        return new SesEmailGateway(client, settings, mails, TestSettings.MERCHANT);
+        SesV2Client client = new SesConfiguration().ses(settings, mails, choosing("SIMULATOR"));
+        return new SesEmailGateway(client, settings, mails, () -> TestSettings.KOREAN_SHOP);
     }
 }

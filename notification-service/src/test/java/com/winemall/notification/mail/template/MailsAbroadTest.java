@@ -12,9 +12,9 @@ import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.Recipient;
 import com.winemall.notification.mail.TestLinks;
 import com.winemall.notification.mail.TestSettings;
-import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.Merchant;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.ShopRegion;
+import com.winemall.settings.ShopSettings;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -57,13 +57,29 @@ class MailsAbroadTest {
                     Instant.class,
                     DUE);
 
+    private static final ShopSettings FRENCH_SHOP =
+            TestSettings.KOREAN_SHOP
+                    .with(
+                            new Merchant(
+                                    "Cave",
+                                    null,
+                                    "1 rue X, Paris",
+                                    "01",
+                                    "a@b.example",
+                                    null,
+                                    null))
+                    .with(
+                            new ShopRegion(
+                                    "FR",
+                                    ZoneId.of("Europe/Paris"),
+                                    Currency.getInstance("EUR"),
+                                    14));
+
     private final MustacheEmailWriter writer =
             new MustacheEmailWriter(
                     TestSettings.SHOP,
-                    new Merchant("Cave", null, "1 rue X, Paris", "01", "a@b.example", null, null),
-                    new ConsumerLaw("FR", ZoneId.of("Europe/Paris"), 0),
-                    TestLinks.of(TestSettings.with(Map.of())),
-                    new ShopCurrency(Currency.getInstance("EUR")));
+                    () -> FRENCH_SHOP,
+                    TestLinks.of(TestSettings.with(Map.of())));
 
     @ParameterizedTest
     @EnumSource
@@ -85,7 +101,7 @@ class MailsAbroadTest {
 
         assertThat(write(MailKind.ORDER_PAID, paid, MailLanguage.EN).text())
                 .contains("within 14 days", "Amount paid: €12.50", "06:05 (Central European")
-                .contains("How you get it: delivery to ");
+                .contains("Delivery method: delivery to ");
     }
 
     private Email write(MailKind kind, MailContent content, MailLanguage language) {
@@ -108,7 +124,11 @@ class MailsAbroadTest {
         var components = kind.getRecordComponents();
         var values = new Object[components.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = sample(components[i].getGenericType());
+            // The mail about a replacement would leave the contract out.
+            values[i] =
+                    components[i].getName().equals("replaces")
+                            ? null
+                            : sample(components[i].getGenericType());
         }
         return kind.getDeclaredConstructor(
                         Arrays.stream(components)

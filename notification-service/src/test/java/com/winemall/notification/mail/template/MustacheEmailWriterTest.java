@@ -56,11 +56,51 @@ class MustacheEmailWriterTest {
 
     private final MustacheEmailWriter writer =
             new MustacheEmailWriter(
-                    TestSettings.SHOP,
-                    TestSettings.MERCHANT,
-                    TestSettings.KOREAN_LAW,
-                    TestLinks.of(SETTINGS),
-                    TestSettings.WON);
+                    TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS));
+
+    @Test
+    void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_refusal_has_its_reason() {
+        var line = new MailContent.OrderAccepted.Line("Barolo", new Amount(600_000), 2, "바롤로", 6);
+        var confirmed =
+                new MailContent.WithdrawalConfirmed(
+                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"));
+        var refused = new MailContent.WithdrawalEnded(ORDER, line, true, "It was opened.");
+        var kept = new MailContent.WithdrawalEnded(ORDER, line, false, null);
+
+        assertThat(write(confirmed, JANE).text())
+                .contains("Wine: Barolo, 2 cases of 6 bottles")
+                .containsPattern("Received at: .*2026.*:07");
+        assertThat(write(confirmed, HANEUL).html()).contains("바롤로, 6병들이 2묶음", "접수 일시: 2026");
+        assertThat(write(refused, JANE).text())
+                .contains("cannot accept the return of this wine", "It was opened.");
+        assertThat(write(refused, HANEUL).html()).contains("환불해 드릴 수 없습니다", "It was opened.");
+        assertThat(write(kept, JANE).subject()).endsWith("Your return has been cancelled");
+    }
+
+    @Test
+    void an_order_that_is_not_ready_after_all_takes_its_code_back() {
+        var notReady = new MailContent.ReadinessWithdrawn(ORDER);
+
+        assertThat(write(notReady, JANE).text()).contains("no longer valid");
+        assertThat(write(notReady, HANEUL).html()).contains("수령 코드는 사용하실 수 없으니");
+    }
+
+    @Test
+    void an_offer_of_cases_names_cases_and_the_price_of_a_case() {
+        var price = new Amount(600_000);
+        for (var offer :
+                List.of(
+                        new MailContent.AllocationOffered(
+                                "Spring", 2, price, Instant.EPOCH, null, 6, null, null),
+                        new MailContent.AllocationReminder(
+                                "Spring", 2, price, Instant.EPOCH, null, 6))) {
+            var english = writer.write(claimed(offer, JANE));
+            assertThat(english.subject()).contains("2 cases of 6 bottles are");
+            assertThat(english.text()).contains("2 cases of 6 bottles for you", "₩600,000 a case");
+            assertThat(writer.write(claimed(offer, HANEUL)).html())
+                    .contains("6병들이 2묶음", "한 묶음에 600,000원");
+        }
+    }
 
     @Test
     void operators_read_a_mail_without_its_secrets() {
@@ -77,7 +117,7 @@ class MustacheEmailWriterTest {
         var email = write(ACCEPTED, HANEUL);
 
         assertThat(email.to()).isEqualTo("ha@example.com");
-        assertThat(email.subject()).isEqualTo("[WineMall] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
+        assertThat(email.subject()).isEqualTo("[Test Cellar] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
         assertThat(email.text())
                 .isEqualTo(
                         """
@@ -121,7 +161,7 @@ class MustacheEmailWriterTest {
         var email = write(ACCEPTED, JANE);
 
         assertThat(email.subject())
-                .isEqualTo("[WineMall] Your wines are set aside. Please complete your payment.");
+                .isEqualTo("[Test Cellar] Your wines are set aside. Please complete your payment.");
         assertThat(email.text())
                 .isEqualTo(
                         """
@@ -132,7 +172,7 @@ class MustacheEmailWriterTest {
                         Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
                         Pay now: https://shop.winemall.test/orders/%s
 
-                        If no payment has been confirmed by then, the order is cancelled automatically and the wines go to other customers.
+                        If no payment has been confirmed by then, the order will be cancelled automatically and the wines will go to other customers.
 
                         - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
                         - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
@@ -147,8 +187,8 @@ class MustacheEmailWriterTest {
                         Test Cellar, represented by Jane Roe
                         1 Test Street, Seoul
                         02-123-4567, shop@winemall.test
-                        Business registration 123-45-67890
-                        Mail-order report 2026-Seoul-0001
+                        Business registration no. 123-45-67890
+                        Mail-order registration no. 2026-Seoul-0001
                         https://shop.winemall.test
                         """
                                 .formatted(ORDER, ORDER.number()));
@@ -191,15 +231,15 @@ class MustacheEmailWriterTest {
     void what_was_out_of_stock_is_listed_in_korean() {
         var email = write(outOfStock(), HANEUL);
 
-        assertThat(email.subject()).isEqualTo("[WineMall] 재고가 부족하여 주문을 진행하지 못했습니다.");
+        assertThat(email.subject()).isEqualTo("[Test Cellar] 재고가 부족하여 주문을 진행하지 못했습니다.");
         assertThat(email.text())
                 .contains("주문하신 와인의 재고가 부족하여 주문을 진행하지 못했습니다.")
-                .contains("- Château Margaux 2015: 주문하신 수량 3병, 구매 가능 수량 1병\n")
-                .contains("- (이름을 확인할 수 없는 상품): 주문하신 수량 1,200병, 구매 가능 수량 0병\n")
+                .contains("- Château Margaux 2015: 주문하신 수량 3개, 구매 가능 수량 1개\n")
+                .contains("- (이름을 확인할 수 없는 상품): 주문하신 수량 1,200개, 구매 가능 수량 0개\n")
                 .contains("청구되는 금액은 없습니다.");
         assertThat(email.html())
                 .contains("구매 가능 수량</th>", ">Château Margaux 2015<br><a href", "재입고 알림 신청</a></td>")
-                .contains(">3병</td>", ">1병</td>")
+                .contains(">3개</td>", ">1개</td>")
                 .containsOnlyOnce("</th>\n</tr>");
     }
 
@@ -208,9 +248,9 @@ class MustacheEmailWriterTest {
         var email = write(outOfStock(), JANE);
 
         assertThat(email.subject())
-                .isEqualTo("[WineMall] Your order could not be filled: out of stock");
+                .isEqualTo("[Test Cellar] Your order could not be filled: out of stock");
         assertThat(email.text())
-                .contains("We are sorry: there was not enough stock to fill your order.")
+                .contains("We are sorry, but there was not enough stock to fill your order.")
                 .contains(
                         "- Château Margaux 2015: ordered 3, available 1\n"
                                 + "  Tell me when it is back: https://shop.winemall.test/products/"
@@ -239,12 +279,12 @@ class MustacheEmailWriterTest {
 
     @Test
     void customers_in_a_queue_hear_of_their_place_and_of_its_end() {
-        var wine = new MailContent.QueueJoined("Noon <Sale>", 12, "/events/1", false);
-        var coupon = new MailContent.QueueJoined("Spring", 3, "/coupons", true);
-        var closed = new MailContent.QueueClosed("Noon", false);
+        var wine = new MailContent.QueueJoined("Noon <Sale>", 12, "/events/1", false, null);
+        var coupon = new MailContent.QueueJoined("Spring", 3, "/coupons", true, null);
+        var closed = new MailContent.QueueClosed("Noon", false, null);
 
         assertThat(writer.write(claimed(wine, JANE)).text())
-                .contains("line for Noon <Sale>, as number 12.", "we set the wine aside")
+                .contains("queue for Noon <Sale>, as number 12.", "we will set the wine aside")
                 .contains("https://shop.winemall.test/events/1")
                 .doesNotContain("coupon");
         assertThat(writer.write(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
@@ -269,7 +309,7 @@ class MustacheEmailWriterTest {
                         null);
 
         assertThat(write(served, JANE).text())
-                .contains("Your coupon could no longer be used", "Amount to pay: ₩2,962,000");
+                .contains("Your coupon was no longer valid", "Amount to pay: ₩2,962,000");
         assertThat(write(served, HANEUL).html()).contains("쿠폰을 사용하실 수 없게 되어");
     }
 
@@ -288,13 +328,15 @@ class MustacheEmailWriterTest {
         var end = Instant.parse("2099-12-04T09:00:00Z");
         var offers =
                 List.of(
-                        new MailContent.AllocationOffered("Spring", 3, price, end),
-                        new MailContent.AllocationOffered("Spring", 0, price, end),
-                        new MailContent.AllocationReminder("Spring", 3, price, end));
+                        new MailContent.AllocationOffered(
+                                "Spring", 3, price, end, null, null, null, null),
+                        new MailContent.AllocationOffered(
+                                "Spring", 0, price, end, null, null, null, null),
+                        new MailContent.AllocationReminder("Spring", 3, price, end, null, null));
         var refusals =
                 List.of(
-                        new MailContent.AllocationWithdrawn("Spring"),
-                        new MailContent.WishNotGranted("Spring"));
+                        new MailContent.AllocationWithdrawn("Spring", null),
+                        new MailContent.WishNotGranted("Spring", null));
 
         for (MailContent offer : offers) {
             var email = writer.write(claimed(offer, recipient(language)));
@@ -397,7 +439,7 @@ class MustacheEmailWriterTest {
                 .contains("It is your turn:")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
                 .contains("Coupon discount (SPRING): -₩100,000")
-                .contains("the wine goes to the next customer in line");
+                .contains("the wine will go to the next customer in the queue");
         assertThat(write(facts, JANE).html()).contains("It is your turn:", ">₩2,500,000</td>");
     }
 
@@ -406,9 +448,9 @@ class MustacheEmailWriterTest {
         var facts = new MailContent.PaymentReminder(ORDER, new Amount(170_000), DUE);
 
         assertThat(write(facts, HANEUL).subject())
-                .isEqualTo("[WineMall] 14:05까지 결제해 주세요. 결제 기한이 곧 끝납니다.");
+                .isEqualTo("[Test Cellar] 14:05까지 결제해 주세요. 결제 기한이 곧 끝납니다.");
         assertThat(write(facts, JANE).subject())
-                .isEqualTo("[WineMall] Please pay by 14:05: your order is about to end");
+                .isEqualTo("[Test Cellar] Please pay by 14:05: your order is about to expire");
         assertThat(write(facts, HANEUL).text())
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n결제하실 금액: 170,000원\n")
                 .contains("https://shop.winemall.test/orders/" + ORDER);
@@ -418,8 +460,11 @@ class MustacheEmailWriterTest {
     @Test
     void paid_refunded_and_shipped_orders_in_both_languages() {
         var paid = new MailContent.OrderPaid(ORDER, 12, new Amount(170_000), DUE, null);
-        var refunded = new MailContent.OrderRefunded(ORDER, new Amount(170_000), null, null);
-        var shipped = new MailContent.OrderShipped(ORDER, "CJ <대한통운>", "1234-5678", null, null);
+        var refunded =
+                new MailContent.OrderRefunded(
+                        ORDER, new Amount(170_000), null, null, null, null, null, null);
+        var shipped =
+                new MailContent.OrderShipped(ORDER, "CJ <대한통운>", "1234-5678", null, null, null);
 
         assertThat(write(paid, HANEUL).text()).contains("수량: 12병\n결제 금액: 170,000원\n");
         assertThat(write(paid, JANE).text()).contains("Bottles: 12\nAmount paid: ₩170,000\n");
@@ -435,10 +480,17 @@ class MustacheEmailWriterTest {
     void a_refund_that_staff_paid_says_how_and_nothing_of_a_card() {
         var settled =
                 new MailContent.OrderRefunded(
-                        ORDER, new Amount(170_000), "Bank transfer", "We are sorry about the cork");
+                        ORDER,
+                        new Amount(170_000),
+                        "Bank transfer",
+                        "We are sorry about the cork",
+                        null,
+                        null,
+                        null,
+                        null);
 
         assertThat(write(settled, JANE).text())
-                .contains("How we paid it: Bank transfer")
+                .contains("Refund method: Bank transfer")
                 .doesNotContain("card");
         assertThat(write(settled, HANEUL).html())
                 .contains("환불 방법: Bank transfer")
@@ -470,7 +522,7 @@ class MustacheEmailWriterTest {
         assertThat(write(collected, KOREAN_STAFF).html())
                 .contains("Château Margaux 2015 x 2", "방문 수령: 와인몰 서울");
         assertThat(write(sent, ENGLISH_STAFF).subject())
-                .isEqualTo("[WineMall] New order 0000 CAFE: ₩2,862,000");
+                .isEqualTo("[Test Cellar] New order 0000 CAFE: ₩2,862,000");
         assertThat(write(sent, ENGLISH_STAFF).text())
                 .contains("Delivery to an address", "/console/packing/" + ORDER);
     }
@@ -487,22 +539,23 @@ class MustacheEmailWriterTest {
                         address,
                         false,
                         "2026-12-20",
+                        null,
                         null);
         var paid = new MailContent.OrderPaid(ORDER, 14, ACCEPTED.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
                 .contains(
                         """
-                        Your contract
+                        Your purchase contract
 
                         - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
                         - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
                         Coupon discount: -₩100,000
                         Seller: Test Cellar, 1 Test Street, Seoul
-                        How you get it: pick-up at WineMall Seoul, 1 Sejong-daero
+                        Delivery method: pick-up at WineMall Seoul, 1 Sejong-daero
                         Terms: https://shop.winemall.test/terms?version=2026-12-20
 
-                        You can give unopened wine back within 7 days\
+                        You can return unopened wine within 7 days\
                         """)
                 .contains("If you are a minor");
         assertThat(write(paid, HANEUL).text())
@@ -533,7 +586,8 @@ class MustacheEmailWriterTest {
                         null,
                         true,
                         null,
-                        "1 Sejong-daero, Seoul 04524");
+                        "1 Sejong-daero, Seoul 04524",
+                        null);
         var paid = new MailContent.OrderPaid(ORDER, 14, total, DUE, contract);
 
         assertThat(write(accepted, JANE).text())
@@ -548,11 +602,11 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_corrected_and_a_withdrawn_shipment_say_so() {
-        var corrected = new MailContent.OrderShipped(ORDER, "CJ", "1234-5679", true, null);
+        var corrected = new MailContent.OrderShipped(ORDER, "CJ", "1234-5679", true, null, null);
         var withdrawn = new MailContent.ShipmentWithdrawn(ORDER);
 
         assertThat(write(corrected, JANE).subject())
-                .isEqualTo("[WineMall] Corrected: how to track your order");
+                .isEqualTo("[Test Cellar] Corrected tracking details for your order");
         assertThat(write(corrected, JANE).text())
                 .contains("The details in our last email were wrong.", "1234-5679")
                 .doesNotContain("left our cellar");
@@ -566,8 +620,10 @@ class MustacheEmailWriterTest {
         var name = new LocalizedText("와인몰 서울", "WineMall Seoul");
         var address = new LocalizedText("세종대로 1", "1 Sejong-daero");
         var hours = new LocalizedText("매일 10시-20시", "daily 10:00-20:00");
-        var ready = new MailContent.OrderReady(ORDER, "012345", name, address, hours, DUE, null);
-        var reminder = new MailContent.OrderReady(ORDER, "012345", name, address, hours, DUE, true);
+        var ready =
+                new MailContent.OrderReady(ORDER, "012345", name, address, hours, DUE, null, null);
+        var reminder =
+                new MailContent.OrderReady(ORDER, "012345", name, address, hours, DUE, true, null);
 
         for (var facts : List.of(ready, reminder)) {
             assertThat(write(facts, JANE).text())
@@ -580,7 +636,7 @@ class MustacheEmailWriterTest {
         }
         assertThat(write(new MailContent.OrderCollected(ORDER, DUE), JANE).text())
                 .contains("Picked up: Thursday, 5 March 2026, 14:05")
-                .contains("If it was not you, please tell us at once.");
+                .contains("If this was not you, please let us know straight away.");
     }
 
     @Test
@@ -597,10 +653,11 @@ class MustacheEmailWriterTest {
     void a_mail_to_a_new_vip_in_both_languages() {
         var facts = new MailContent.BecameVip(ORDER);
 
-        assertThat(write(facts, HANEUL).subject()).isEqualTo("[WineMall] VIP 회원이 되셨습니다. 축하드립니다.");
+        assertThat(write(facts, HANEUL).subject())
+                .isEqualTo("[Test Cellar] VIP 회원이 되셨습니다. 축하드립니다.");
         assertThat(write(facts, JANE).text())
                 .startsWith("Dear Jane,")
-                .contains("From now on you are a VIP member of WineMall.");
+                .contains("You are now a VIP member of Test Cellar.");
     }
 
     @Test
@@ -634,24 +691,25 @@ class MustacheEmailWriterTest {
     @Test
     void a_restock_notice_has_links_to_the_wine_and_to_unsubscribe() {
         var wine = new ProductId(ORDER.value());
-        var facts = new MailContent.Restock(wine, "Château Margaux 2015", 1_200);
+        var facts = new MailContent.Restock(wine, "Château Margaux 2015", 1_200, null);
 
         var korean = write(facts, HANEUL);
         var english = write(facts, JANE);
 
         var link = TestLinks.of(SETTINGS).to(SomeMails.CUSTOMER, wine).toString();
         assertThat(english.unsubscribe()).hasToString(link);
-        assertThat(english.subject()).isEqualTo("[WineMall] Back in stock: Château Margaux 2015");
+        assertThat(english.subject())
+                .isEqualTo("[Test Cellar] Back in stock: Château Margaux 2015");
         assertThat(english.text())
                 .contains("Château Margaux 2015 is back in stock: first come, first served.")
                 .contains("Available now: 1,200\n")
                 .contains("https://shop.winemall.test/products/" + wine + "\n")
                 .contains("\nNo more emails about this wine: " + link + "\n");
         assertThat(english.html()).contains("token&#x3D;" + link.substring(link.indexOf('=') + 1));
-        assertThat(korean.subject()).isEqualTo("[WineMall] 재입고 안내: Château Margaux 2015");
+        assertThat(korean.subject()).isEqualTo("[Test Cellar] 재입고 안내: Château Margaux 2015");
         assertThat(korean.text())
                 .contains("선착순으로 판매합니다.")
-                .contains("현재 구매 가능 수량: 1,200병\n")
+                .contains("현재 구매 가능 수량: 1,200개\n")
                 .contains("\n이 와인의 알림 그만 받기: " + link + "\n");
     }
 
@@ -665,21 +723,23 @@ class MustacheEmailWriterTest {
                         1_200,
                         10,
                         "HTTP <503>",
-                        DUE);
+                        DUE,
+                        null);
 
         var korean = write(facts, KOREAN_STAFF);
         var english = write(facts, ENGLISH_STAFF);
 
-        assertThat(korean.subject()).isEqualTo("[WineMall] 공장 발주 실패: Barolo");
+        assertThat(korean.subject()).isEqualTo("[Test Cellar] 공장 발주 실패: Barolo");
         assertThat(korean.text())
                 .startsWith("Barolo의 추가 생산을 공장에 발주하지 못했습니다.")
-                .contains("발주 수량: 1,200병\n공장 호출 횟수: 10회\n마지막 실패 사유: HTTP <503>\n")
+                .contains("발주 수량: 1,200개\n공장 호출 횟수: 10회\n마지막 실패 사유: HTTP <503>\n")
                 .contains("중단 시각: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n")
                 .contains("요청 번호: " + ORDER);
-        assertThat(english.subject()).isEqualTo("[WineMall] Order to the factory failed: Barolo");
+        assertThat(english.subject())
+                .isEqualTo("[Test Cellar] Order to the factory failed: Barolo");
         assertThat(english.text())
                 .startsWith("The factory did not accept our order for Barolo.")
-                .contains("Bottles wanted: 1,200\nCalls made: 10\n")
+                .contains("Quantity wanted: 1,200\nCalls made: 10\n")
                 .contains("Last error: HTTP <503>\n")
                 .contains("Stopped at: Thursday, 5 March 2026, 14:05 (Korean Standard Time)\n")
                 .contains("Request number: " + ORDER);
@@ -689,22 +749,22 @@ class MustacheEmailWriterTest {
     @Test
     void an_ad_manager_gets_the_wine_and_the_time() {
         var wine = new ProductId(ORDER.value());
-        var suspension = new MailContent.AdSuspension(wine, "Barolo", DUE);
-        var resumption = new MailContent.AdResumption(wine, "Barolo", DUE);
+        var suspension = new MailContent.AdSuspension(wine, "Barolo", DUE, null);
+        var resumption = new MailContent.AdResumption(wine, "Barolo", DUE, null);
 
         assertThat(write(suspension, KOREAN_STAFF).subject())
-                .isEqualTo("[WineMall] 광고 중단 요청: Barolo");
+                .isEqualTo("[Test Cellar] 광고 중단 요청: Barolo");
         assertThat(write(suspension, KOREAN_STAFF).text())
                 .contains("품절 시각: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n")
                 .contains("https://shop.winemall.test/products/" + wine);
         assertThat(write(suspension, ENGLISH_STAFF).subject())
-                .isEqualTo("[WineMall] Please stop advertising Barolo");
+                .isEqualTo("[Test Cellar] Please stop advertising Barolo");
         assertThat(write(suspension, ENGLISH_STAFF).text())
                 .contains("Out of stock since: Thursday, 5 March 2026, 14:05");
         assertThat(write(resumption, KOREAN_STAFF).subject())
-                .isEqualTo("[WineMall] 광고 재개 요청: Barolo");
+                .isEqualTo("[Test Cellar] 광고 재개 요청: Barolo");
         assertThat(write(resumption, ENGLISH_STAFF).subject())
-                .isEqualTo("[WineMall] You can advertise Barolo again");
+                .isEqualTo("[Test Cellar] You can advertise Barolo again");
         assertThat(write(resumption, ENGLISH_STAFF).text())
                 .contains("As of: Thursday, 5 March 2026, 14:05");
     }
@@ -717,12 +777,12 @@ class MustacheEmailWriterTest {
         var korean = writer.write(claimed(facts, HANEUL));
         var english = writer.write(claimed(facts, JANE));
 
-        assertThat(korean.subject()).isEqualTo("[WineMall] 쿠폰이 도착했습니다: 봄 <와인>");
+        assertThat(korean.subject()).isEqualTo("[Test Cellar] 쿠폰이 도착했습니다: 봄 <와인>");
         assertThat(korean.text())
                 .contains("봄 <와인>\n쿠폰 번호: 01AB-34CD-56EF-78GH\n")
                 .contains("유효 기간: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)까지\n")
                 .contains("내 쿠폰 보기: https://shop.winemall.test/coupons\n");
-        assertThat(english.subject()).isEqualTo("[WineMall] Your coupon is here: 봄 <와인>");
+        assertThat(english.subject()).isEqualTo("[Test Cellar] Your coupon is here: 봄 <와인>");
         assertThat(english.text())
                 .contains("봄 <와인>\nCoupon code: 01AB-34CD-56EF-78GH\n")
                 .contains("Valid until: Thursday, 5 March 2026, 14:05 (Korean Standard Time)\n");
@@ -734,7 +794,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_release_that_is_called_off_has_the_merchants_words() {
-        var facts = new MailContent.EventCalledOff("Noon", "The <pallet> fell.");
+        var facts = new MailContent.EventCalledOff("Noon", "The <pallet> fell.", null);
 
         var english = writer.write(claimed(facts, JANE));
 
@@ -761,7 +821,11 @@ class MustacheEmailWriterTest {
                         ORDER,
                         List.of(
                                 new OrderAccepted.Line(
-                                        "<img src=x onerror=alert(1)>", new Amount(1), 1)),
+                                        "<img src=x onerror=alert(1)>",
+                                        new Amount(1),
+                                        1,
+                                        null,
+                                        null)),
                         null,
                         new Amount(1),
                         new Amount(0),
@@ -789,6 +853,111 @@ class MustacheEmailWriterTest {
         assertThat(email.text()).contains("Order number: 7F50 D1A6\n");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void each_mail_names_its_wine_in_the_readers_language(MailLanguage language) {
+        var title = new LocalizedText("가야 바르바레스코 2019", "Gaja Barbaresco 2019");
+        var price = new Amount(420_000);
+        var lines = List.of(new OrderAccepted.Line(title.en(), price, 2, title.ko(), null));
+        var contents =
+                List.of(
+                        new MailContent.OrderShipped(ORDER, "CJ", "1", null, null, lines),
+                        new MailContent.OrderRefunded(
+                                ORDER, price, null, null, lines, List.of(), null, null),
+                        new MailContent.OrderRefunded(
+                                ORDER, price, null, null, List.of(), lines, null, null),
+                        new MailContent.NewOrder(ORDER, price, lines, null, true),
+                        new OutOfStock(
+                                ORDER, List.of(new Shortage(WINE, title.en(), 3, 1, title.ko()))),
+                        new MailContent.Restock(WINE, title.en(), 3, title.ko()),
+                        new MailContent.AdSuspension(WINE, title.en(), Instant.EPOCH, title.ko()),
+                        new MailContent.AllocationOffered(
+                                "Spring", 3, price, Instant.EPOCH, title, null, null, null),
+                        new MailContent.QueueJoined(
+                                title.en(), 7, "/orders/" + ORDER, false, title),
+                        new MailContent.EventCalledOff("Spring", "Corked.", title));
+        boolean isKorean = language == MailLanguage.KO;
+
+        for (var content : contents) {
+            var email = writer.write(claimed(content, recipient(language)));
+
+            assertThat(List.of(email.text(), email.html()))
+                    .allSatisfy(body ->
+                            assertThat(body)
+                                    .contains(isKorean ? title.ko() : title.en())
+                                    .doesNotContain(isKorean ? title.en() : title.ko()));
+        }
+    }
+
+    @Test
+    void a_mail_about_a_sale_also_has_the_merchants_name_for_it() {
+        var offer = new MailContent.AllocationWithdrawn("Spring", new LocalizedText("가야", "Gaja"));
+
+        var email = writer.write(claimed(offer, JANE));
+
+        assertThat(email.subject()).endsWith("Gaja");
+        assertThat(email.text()).contains("Sale: Spring\n");
+    }
+
+    @Test
+    void a_mail_that_was_stored_without_a_korean_title_has_the_name_in_both_languages() {
+        var stored =
+                "{\"productId\":\"%s\",\"name\":\"Barolo 2019\",\"available\":3}".formatted(WINE);
+
+        assertThat(writer.read(MailKind.RESTOCK, stored, null, MailLanguage.KO))
+                .contains("Barolo 2019");
+    }
+
+    @Test
+    void a_refund_says_why_it_is_less_than_the_wines_cost() {
+        var refunded =
+                new MailContent.OrderRefunded(
+                        ORDER,
+                        new Amount(44_000),
+                        null,
+                        null,
+                        null,
+                        null,
+                        new Amount(3_000),
+                        new Amount(5_000));
+
+        assertThat(write(refunded, JANE).text())
+                .contains("refunded ₩3,000 less", "deducted ₩5,000");
+        assertThat(write(refunded, JANE).html())
+                .contains("refunded ₩3,000 less", "deducted ₩5,000");
+        assertThat(write(refunded, HANEUL).text()).contains("3,000원을 제외하고", "5,000원을 차감");
+        assertThat(write(refunded, HANEUL).html()).contains("3,000원을 제외하고", "5,000원을 차감");
+    }
+
+    @Test
+    void a_replacement_is_not_announced_as_a_payment() {
+        var contract =
+                new MailContent.OrderPaid.Contract(
+                        ACCEPTED.lines(), ACCEPTED.subtotal(), null, null, true, null, null, ORDER);
+        var paid = new MailContent.OrderPaid(ORDER, 15, new Amount(0), DUE, contract);
+
+        assertThat(write(paid, JANE).subject()).endsWith("We are preparing a replacement for you");
+        assertThat(write(paid, JANE).text())
+                .contains(
+                        "a free replacement for wine from your order " + ORDER.number(),
+                        "12 x Riesling Kabinett")
+                .doesNotContain("payment");
+        assertThat(write(paid, HANEUL).html())
+                .contains("무상으로", "Riesling Kabinett")
+                .doesNotContain("결제 금액");
+    }
+
+    @Test
+    void more_time_to_collect_is_told_with_the_same_code() {
+        var store = new LocalizedText("서울", "Seoul");
+        var extended =
+                new MailContent.OrderReady(ORDER, "012345", store, store, store, DUE, null, true);
+
+        assertThat(write(extended, JANE).subject()).endsWith("more time to pick up your wine");
+        assertThat(write(extended, JANE).text()).contains("012345", "5 March 2026");
+        assertThat(write(extended, HANEUL).html()).contains("수령 기한이 연장", "012345");
+    }
+
     @Test
     void staff_are_not_greeted_by_name() {
         var email = write(ACCEPTED, new Recipient("staff@example.com", null, MailLanguage.EN));
@@ -802,7 +971,7 @@ class MustacheEmailWriterTest {
     void every_kind_of_mail_has_a_template_for_html_and_for_text(MailKind kind) {
         for (var language : MailLanguage.values()) {
             var template =
-                    new MailTemplates(language, TestSettings.KOREAN_LAW.zone(), TestSettings.WON)
+                    new MailTemplates(language, TestSettings.KOREAN_SHOP.zone(), TestSettings.WON)
                             .of(kind);
 
             assertThat(template.subject()).isNotNull();

@@ -12,10 +12,6 @@ public final class TestEmails {
 
     public static EmailWriter writer(MailSettings settings) {
         return new MustacheEmailWriter(
-                TestSettings.SHOP,
-                TestSettings.MERCHANT,
-                TestSettings.KOREAN_LAW,
-                TestLinks.of(settings),
-                TestSettings.WON);
+                TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(settings));
     }
 }

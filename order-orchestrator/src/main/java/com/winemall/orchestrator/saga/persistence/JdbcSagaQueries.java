@@ -74,6 +74,8 @@ class JdbcSagaQueries implements SagaQueries {
             (lower(order_placed ->> 'couponCode') = :text
              or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].name')::text), :text)
                 > 0
+             or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].nameKo')::text), :text)
+                > 0
              or strpos(lower(data -> 'ending' ->> 'note'), :text) > 0)
             """;
 
@@ -84,6 +86,13 @@ class JdbcSagaQueries implements SagaQueries {
 
     private static final String SELECT =
             "select " + SagaJson.COLUMNS + ", created_at, updated_at from saga ";
+
+    private static final String SELECT_ARCHIVED =
+            """
+            select definition_version, order_placed, state, data, null, false, order_version, version,
+                   created_at, updated_at
+            from archived_saga
+            """;
 
     private final JdbcClient jdbc;
     private final SagaJson json;
@@ -99,7 +108,11 @@ class JdbcSagaQueries implements SagaQueries {
 
     @Override
     public Optional<Entry> find(OrderId orderId) {
-        return jdbc.sql(SELECT + "where order_id = :id")
+        return jdbc.sql(
+                        SELECT
+                                + "where order_id = :id union all "
+                                + SELECT_ARCHIVED
+                                + "where order_id = :id")
                 .param("id", orderId.value())
                 .query(this::entry)
                 .optional();
@@ -111,10 +124,11 @@ class JdbcSagaQueries implements SagaQueries {
                         """
                         select at, kind, state, step, direction, command_id, attempt, reason, note,
                                actor, message_type, message
-                        from saga_log
+                        from %s
                         where order_id = :id
                         order by id
-                        """)
+                        """
+                                .formatted(SagaArchive.LOG_ENTRIES))
                 .param("id", orderId.value())
                 .query(this::logEntry)
                 .list();
@@ -126,10 +140,11 @@ class JdbcSagaQueries implements SagaQueries {
                 .sql(
                         """
                         select distinct on (order_id) message
-                        from saga_log
+                        from %s
                         where order_id = any(:ids::uuid[]) and message_type = 'OrderReduced'
                         order by order_id, (message ->> 'version')::bigint desc
-                        """)
+                        """
+                                .formatted(SagaArchive.LOG_ENTRIES))
                 .param("ids", texts(orders, OrderId::value))
                 .query((row, _) -> json.read(row.getString("message"), OrderReduced.class))
                 .list()

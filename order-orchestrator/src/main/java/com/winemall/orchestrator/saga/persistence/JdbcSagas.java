@@ -14,11 +14,12 @@ import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Sagas;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,31 +29,52 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcSagas implements Sagas {
 
+    /// An archived saga has a row with nothing but its order's id.
+    private static final String LOCK =
+            """
+            with locked as materialized (
+                select order_id, %1$s
+                from saga
+                where order_id = any(:orders::uuid[])
+                order by order_id
+                for update)
+            select order_id, %1$s
+            from locked
+            full join (select order_id from archived_saga where order_id = any(:orders::uuid[])) as archived
+                using (order_id)
+            """
+                    .formatted(SagaJson.COLUMNS);
+
     private final JdbcClient jdbc;
     private final SagaJson json;
+    private final SagaArchive archive;
 
-    JdbcSagas(JdbcClient jdbc, SagaJson json) {
+    JdbcSagas(JdbcClient jdbc, SagaJson json, SagaArchive archive) {
         this.jdbc = jdbc;
         this.json = json;
+        this.archive = archive;
     }
 
+    /// The same statement looks into the archive, so a new order costs no further one.
     @Override
     public Map<OrderId, Saga> lock(Set<OrderId> orders) {
-        return jdbc
-                .sql(
-                        "select "
-                                + SagaJson.COLUMNS
-                                + """
-                                 from saga
-                                where order_id = any(:orders::uuid[])
-                                order by order_id
-                                for update
-                                """)
+        Map<OrderId, Saga> locked = new HashMap<>();
+        Set<OrderId> archived = new HashSet<>();
+        jdbc.sql(LOCK)
                 .param("orders", texts(orders, OrderId::value))
-                .query((row, _) -> json.saga(row))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(Saga::orderId, saga -> saga));
+                .query(row -> {
+                    var id = new OrderId(row.getObject("order_id", UUID.class));
+                    if (row.getString("state") == null) {
+                        archived.add(id);
+                    } else {
+                        locked.put(id, json.saga(row));
+                    }
+                });
+        if (!archived.isEmpty()) {
+            archive.restore(archived);
+            locked.putAll(lock(archived));
+        }
+        return locked;
     }
 
     @Override
@@ -72,6 +94,8 @@ class JdbcSagas implements Sagas {
                 .set();
     }
 
+    /// A saga that was archived while [#lock] waited for it is not started again: the insert fails,
+    /// and the retry finds it.
     @Override
     public void insert(Collection<Saga> sagas, Instant now) {
         if (sagas.isEmpty()) {
@@ -90,6 +114,8 @@ class JdbcSagas implements Sagas {
                                     :states::text[], :dues::timestamptz[], :attempts::integer[],
                                     :reasons::text[], :pauseds::boolean[], :orderVersions::bigint[],
                                     :versions::bigint[], :placeds::jsonb[], :datas::jsonb[])
+                                    as started (order_id)
+                                where not exists (select from archived_saga where order_id = started.order_id)
                                 on conflict do nothing
                                 """,
                                 sagas,

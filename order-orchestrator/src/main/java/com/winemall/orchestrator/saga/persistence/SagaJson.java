@@ -44,6 +44,7 @@ class SagaJson {
                         saga.answered(),
                         saga.reservation(),
                         saga.discount(),
+                        saga.couponMinimum(),
                         saga.paymentDueAt(),
                         saga.cancellation()));
     }
@@ -60,6 +61,7 @@ class SagaJson {
                 data.answered(),
                 data.reservation(),
                 data.discount(),
+                data.couponMinimum(),
                 data.paymentDueAt(),
                 data.ending(),
                 row.getBoolean("paused"),
@@ -76,6 +78,7 @@ class SagaJson {
             @Nullable CommandId answered,
             @Nullable Reservation reservation,
             long discount,
+            @Nullable Long couponMinimum,
             @Nullable Instant paymentDueAt,
             @Nullable Cancellation ending) {}
 }

@@ -15,6 +15,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
@@ -189,7 +190,7 @@ class SagaController {
         return new OperatorRequest(
                 orderId,
                 action,
-                caller.name() + " (" + caller.id() + ")",
+                caller.nameAndId(),
                 reason == null ? "no reason given" : reason,
                 message == null || message.isBlank() ? null : message.strip());
     }
@@ -222,7 +223,8 @@ class SagaController {
     /// @param reason for colleagues, in the saga's log
     /// @param message for the customer, on the order's page and in the mail
     record Reason(
-            @NotBlank @Size(max = 500) String reason, @Nullable @Size(max = 500) String message) {}
+            @NotBlank @Size(max = 500) String reason, @Nullable @Size(max = 500) String message)
+            implements StrictBody {}
 
     record Note(@Nullable @Size(max = 500) String reason) {}
 }

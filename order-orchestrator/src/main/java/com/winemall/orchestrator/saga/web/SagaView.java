@@ -73,7 +73,11 @@ record SagaView(
     ///   cancelled or refunded
     @Schema(name = "SagaLine")
     record LineView(
-            ProductId productId, int quantity, @Nullable String name, @Nullable Integer left) {
+            ProductId productId,
+            int quantity,
+            @Nullable String name,
+            @Nullable String nameKo,
+            @Nullable Integer left) {
 
         private LineView after(@Nullable OrderReduced reduced) {
             return reduced == null
@@ -81,7 +85,8 @@ record SagaView(
                     : reduced.left().stream()
                             .filter(it -> it.productId().equals(productId))
                             .findFirst()
-                            .map(it -> new LineView(productId, quantity, name, it.quantity()))
+                            .map(it ->
+                                    new LineView(productId, quantity, name, nameKo, it.quantity()))
                             .orElse(this);
         }
 
@@ -90,12 +95,17 @@ record SagaView(
             return reservation == null
                     ? saga.order().lines().stream()
                             .map(line ->
-                                    new LineView(line.productId(), line.quantity(), null, null))
+                                    new LineView(
+                                            line.productId(), line.quantity(), null, null, null))
                             .toList()
                     : reservation.lines().stream()
                             .map(line ->
                                     new LineView(
-                                            line.productId(), line.quantity(), line.name(), null))
+                                            line.productId(),
+                                            line.quantity(),
+                                            line.name(),
+                                            line.nameKo(),
+                                            null))
                             .toList();
         }
     }

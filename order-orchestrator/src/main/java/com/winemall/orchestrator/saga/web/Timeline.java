@@ -1,11 +1,14 @@
 package com.winemall.orchestrator.saga.web;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
+import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
+import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
@@ -16,11 +19,15 @@ import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
@@ -46,6 +53,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The log of a saga as sentences for its customer. Commands, resends and stale replies are left
 /// out, and nothing is told twice.
@@ -67,6 +75,7 @@ final class Timeline {
     private boolean wasReady;
     private boolean cancellationTold;
     private boolean releaseTold;
+    private boolean couponReturnTold;
 
     private Timeline(Saga saga, TimelineTexts texts, boolean isExtended) {
         this.isExtended = isExtended;
@@ -77,8 +86,24 @@ final class Timeline {
     static List<TimelineEntry> of(Saga saga, List<LogEntry> log, TimelineTexts texts) {
         boolean isExtended = log.stream().anyMatch(it -> it.message() instanceof PaymentExtended);
         var timeline = new Timeline(saga, texts, isExtended);
-        log.forEach(timeline::add);
+        inOrderOfTime(log).forEach(timeline::add);
         return timeline.entries;
+    }
+
+    /// Moves each restated event to its time. The other entries keep their order, which is more
+    /// reliable than the clocks of several instances.
+    private static List<LogEntry> inOrderOfTime(List<LogEntry> log) {
+        List<LogEntry> ordered = new ArrayList<>();
+        for (var entry : log) {
+            int place = ordered.size();
+            while (entry.wasRestated()
+                    && place > 0
+                    && ordered.get(place - 1).at().isAfter(entry.at())) {
+                place--;
+            }
+            ordered.add(place, entry);
+        }
+        return ordered;
     }
 
     private void add(LogEntry entry) {
@@ -114,7 +139,7 @@ final class Timeline {
                 var key = reserved.fromLine() ? "stock.served" : "stock.reserved";
                 var detail = texts.sentence(key, time(reserved.heldUntil()));
                 var next = saga.hasCoupon() ? " " + texts.sentence("coupon.next") : "";
-                int bottles = reserved.lines().stream().mapToInt(PricedLine::quantity).sum();
+                int bottles = Bottles.sum(reserved.lines(), PricedLine::bottles).count();
                 tell(
                         new TimelineEntry(
                                 now,
@@ -125,8 +150,14 @@ final class Timeline {
                                 null,
                                 bottles));
             }
-            case StockAwaited(_, _, _, var name, var position, var until) -> {
-                tell("CHECK_STOCK", Outcome.WAITING, "stock.awaited", name, position, time(until));
+            case StockAwaited awaited -> {
+                tell(
+                        "CHECK_STOCK",
+                        Outcome.WAITING,
+                        "stock.awaited",
+                        texts.of(awaited.title()),
+                        awaited.position(),
+                        time(awaited.waitUntil()));
             }
             case StockRejected rejected ->
                     tellCancellation("CHECK_STOCK", rejected.reason(), shortages(rejected));
@@ -148,7 +179,13 @@ final class Timeline {
                     tell("CHECK_STOCK", Outcome.ENDED, "stock.released");
                 }
             }
-            case CouponReturned _ -> tell("APPLY_COUPON", Outcome.ENDED, "coupon.returned");
+            // A coupon that has lapsed is returned again when its order ends.
+            case CouponReturned _ -> {
+                if (!couponReturnTold) {
+                    couponReturnTold = true;
+                    tell("APPLY_COUPON", Outcome.ENDED, "coupon.returned");
+                }
+            }
             case CouponChecked _, StockReduced _ -> {}
         }
     }
@@ -175,6 +212,9 @@ final class Timeline {
             case OrderPaid it -> {
                 paid = it.total();
                 tell(withAmount("PAYMENT", Outcome.DONE, "payment.paid", it.total()));
+                if (it.purchase() != null && it.purchase().replaces() != null) {
+                    tell("REPLACEMENT", Outcome.DONE, "order.replacement");
+                }
             }
             case PaymentTimedOut it ->
                     tellCancellation(
@@ -185,7 +225,7 @@ final class Timeline {
             // order-service repeats this event until the stock is reduced, so each version is shown
             // only once.
             case OrderReduced it -> {
-                if (toldReductions.add(it.version())) {
+                if (toldReductions.add(it.version()) && !it.removed().isEmpty()) {
                     tellText("CANCELLATION", Outcome.DONE, removed(it));
                 }
             }
@@ -208,8 +248,25 @@ final class Timeline {
             case OrderReady it -> {
                 wasReady = true;
                 var store = texts.of(it.storeName());
-                tell("PICKUP", Outcome.WAITING, "pickup.ready", store, time(it.collectBy()));
+                tell(
+                        "PICKUP",
+                        Outcome.WAITING,
+                        it.extended() == null ? "pickup.ready" : "pickup.extended",
+                        store,
+                        time(it.collectBy()));
             }
+            case ReadinessWithdrawn _ -> {
+                wasReady = false;
+                tell("PICKUP", Outcome.ENDED, "pickup.withdrawn");
+            }
+            case DeliveryWithdrawn _ -> deliveryWithdrawn();
+            case OrderAddedToBox it -> tell("BOX", Outcome.DONE, "box.added", it.boxId().number());
+            case WithdrawalRequested it ->
+                    tellWithdrawal(Outcome.WAITING, "withdrawal.requested", it.line(), null);
+            case WithdrawalEnded it when it.refused() ->
+                    tellWithdrawal(Outcome.REFUSED, "withdrawal.refused", it.line(), it.message());
+            case WithdrawalEnded it ->
+                    tellWithdrawal(Outcome.ENDED, "withdrawal.kept", it.line(), null);
             case OrderCollected _ -> tell("PICKUP", Outcome.DONE, "pickup.collected");
             case OrderDelivered _ -> tell("SHIPMENT", Outcome.DONE, "shipment.delivered");
             case OrderRefunded it -> {
@@ -227,16 +284,43 @@ final class Timeline {
                 }
                 tell("REFUND", Outcome.WAITING, "refund.failed", texts.money(it.amount()));
             }
+            case PaymentChargedBack it -> {
+                paid = it.inFull() ? 0 : paid - it.amount();
+                tell(withAmount("REFUND", Outcome.ENDED, "payment.chargedBack", it.amount()));
+            }
             case OrderPlaced _, PaymentDisputed _ -> {}
         }
+    }
+
+    /// The entry about the delivery is taken out, because clients read the last entry of the step
+    /// as the state of the shipment.
+    private void deliveryWithdrawn() {
+        var delivered = texts.sentence("shipment.delivered");
+        entries.removeIf(it -> it.detail().equals(delivered));
+        tell("DELIVERY", Outcome.ENDED, "shipment.notDelivered");
+    }
+
+    /// Each withdrawal gets an entry, even if the one before it has the same text.
+    private void tellWithdrawal(
+            Outcome outcome, String key, PricedLine line, @Nullable String message) {
+        var detail =
+                texts.sentence(key, line.quantity(), texts.of(line.title()))
+                        + (message == null ? "" : " " + message);
+        entries.add(new TimelineEntry(now, "WITHDRAWAL", outcome, null, detail, null, null));
     }
 
     private String removed(OrderReduced reduced) {
         var wines =
                 reduced.removed().stream()
-                        .map(line -> texts.sentence("order.removed", line.quantity(), line.name()))
+                        .map(line ->
+                                texts.sentence(
+                                        "order.removed", line.quantity(), texts.of(line.title())))
                         .collect(Collectors.joining(" "));
-        return wines + " " + texts.sentence("order.rest", texts.money(reduced.total()));
+        var repriced =
+                reduced.repriced() == null
+                        ? ""
+                        : " " + texts.sentence("order.repriced", texts.money(reduced.repriced()));
+        return wines + repriced + " " + texts.sentence("order.rest", texts.money(reduced.total()));
     }
 
     private void cancelRequested(CancelReason reason) {
@@ -298,10 +382,11 @@ final class Timeline {
     }
 
     private String shortage(CancelReason reason, Shortage shortage) {
-        var name = shortage.name();
-        if (name == null) {
+        var title = shortage.title();
+        if (title == null) {
             return texts.sentence("stock.unknown", shortage.productId());
         }
+        var name = texts.of(title);
         if (reason == CancelReason.PRODUCT_NOT_FOUND) {
             return texts.sentence("stock.not-for-sale", name);
         }

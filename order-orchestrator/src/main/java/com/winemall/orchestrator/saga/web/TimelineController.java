@@ -2,17 +2,14 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.orchestrator.saga.SagaQueries;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -26,15 +23,12 @@ class TimelineController {
 
     private final SagaFinder sagas;
     private final SagaQueries queries;
-    private final Settings shop;
-    private final ShopCurrency currency;
+    private final CurrentSettings settings;
 
-    TimelineController(
-            SagaFinder sagas, SagaQueries queries, Settings shop, ShopCurrency currency) {
+    TimelineController(SagaFinder sagas, SagaQueries queries, CurrentSettings settings) {
         this.sagas = sagas;
         this.queries = queries;
-        this.shop = shop;
-        this.currency = currency;
+        this.settings = settings;
     }
 
     @Operation(summary = "Get the timeline of an order")
@@ -45,7 +39,8 @@ class TimelineController {
             HttpServletRequest request,
             @PathVariable UUID id) {
         var orderId = new OrderId(id);
-        var texts = new TimelineTexts(language(token, request), shop.zone(), currency);
+        var shop = settings.get();
+        var texts = new TimelineTexts(language(token, request), shop.zone(), shop.currency());
         return sagas.find(orderId)
                 .filter(entry ->
                         caller.isStaff() || entry.saga().order().customerId().equals(caller.id()))
@@ -71,8 +66,4 @@ class TimelineController {
                 ? Locale.KOREAN
                 : request.getLocale();
     }
-
-    /// @param zone of the times that customers read
-    @ConfigurationProperties("winemall.shop")
-    record Settings(@DefaultValue("Asia/Seoul") ZoneId zone) {}
 }

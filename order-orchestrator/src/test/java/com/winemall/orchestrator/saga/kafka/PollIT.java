@@ -36,6 +36,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -43,6 +44,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Polls with many messages: their statements, their redelivery, and invalid records.
 @OrchestratorServiceTest
+@Tag("slow")
 class PollIT {
 
     private static final int CROWD = 200;
@@ -147,6 +149,7 @@ class PollIT {
         var before = rows(still);
 
         consumers.stop();
+        jdbc.sql("delete from handled_offsets").update();
         rewind(EVENTS_GROUP, events);
         rewind(REPLIES_GROUP, replies);
         consumers.start();
@@ -347,6 +350,8 @@ class PollIT {
                     .filter(event ->
                             event.getFormattedMessage()
                                     .startsWith("Executing prepared SQL statement"))
+                    // These are only for a consumer's first record of each partition.
+                    .filter(event -> !event.getFormattedMessage().contains("handled_offsets"))
                     .count();
         }
 

@@ -49,6 +49,7 @@ import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpMethod;
@@ -59,6 +60,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// What operators see of sagas, and the four actions.
 @OrchestratorServiceTest
+@Tag("slow")
 class OperatorIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -27,6 +27,7 @@ import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -67,6 +68,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,18 +82,19 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The sentences that customers read.
 @OrchestratorServiceTest
+@Tag("slow")
 class TimelineIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private static final Line PLACED =
-            told("ORDER", "DONE", "Order received. Next, we check the stock.");
+            told("ORDER", "DONE", "Order received. Next, we will check the stock.");
     private static final Line AUTHORIZED =
-            told("PAYMENT", "DONE", "Your payment is authorised. Next, we confirm the stock.");
+            told("PAYMENT", "DONE", "Your payment is authorised. Next, we will confirm the stock.");
     private static final Line COMMITTED =
-            told("PAYMENT", "DONE", "The wine is yours. Next, we charge your payment.");
+            told("PAYMENT", "DONE", "The wine is yours. Next, we will take your payment.");
     private static final Line PAID =
-            told("PAYMENT", "DONE", "You paid ₩55,000. Next, we pack your wine.");
+            told("PAYMENT", "DONE", "You paid ₩55,000. Next, we will pack your wine.");
     private static final Line STOCK_RELEASED =
             told("CHECK_STOCK", "ENDED", "The wine is no longer reserved for you.");
     private static final Line COUPON_RETURNED =
@@ -144,14 +147,14 @@ class TimelineIT {
                                 "DONE",
                                 "The wine is reserved for you until "
                                         + time(reserved.heldUntil())
-                                        + ". Next, we apply your coupon."),
-                        told("APPLY_COUPON", "DONE", "Your coupon takes ₩5,000 off."),
+                                        + ". Next, we will apply your coupon."),
+                        told("APPLY_COUPON", "DONE", "Your coupon saves you ₩5,000."),
                         told(
                                 "PAYMENT",
                                 "WAITING",
                                 "The wine is reserved. Next, pay ₩55,000 by "
                                         + time(clock.instant().plus(PAYMENT_WINDOW))
-                                        + ", or the order is cancelled."),
+                                        + ", or the order will be cancelled."),
                         AUTHORIZED,
                         COMMITTED,
                         PAID,
@@ -173,6 +176,7 @@ class TimelineIT {
                         "VP-8",
                         clock.instant(),
                         true,
+                        null,
                         null));
         mall.publish(
                 new ShipmentWithdrawn(order.orderId(), 7, order.customerId(), clock.instant()));
@@ -187,14 +191,47 @@ class TimelineIT {
                         told(
                                 "SHIPMENT",
                                 "ENDED",
-                                "It has not been shipped after all. We e-mail you when it is."));
+                                "Correction: your order has not been shipped yet. We will email you when it is."));
+    }
+
+    @Test
+    void a_delivery_by_mistake_and_a_withdrawal_that_is_refused() {
+        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
+        var id = order.orderId();
+        var customer = order.customerId();
+        var now = clock.instant();
+        var line = new PricedLine(order.lines().getFirst().productId(), "Barolo", 20_000, 1);
+        mall.publish(paid(order, 4));
+        mall.publish(shipped(order, 5));
+        mall.publish(new OrderEvent.OrderDelivered(id, 6, customer, now));
+        mall.publish(new OrderEvent.DeliveryWithdrawn(id, 7, customer, now));
+        mall.publish(new OrderEvent.WithdrawalRequested(id, 8, customer, line, now));
+        mall.publish(
+                new OrderEvent.WithdrawalEnded(id, 9, customer, line, true, "It was opened.", now));
+
+        assertThat(timeline(order, 10))
+                .endsWith(
+                        told("SHIPMENT", "DONE", "Shipped with Vine Post, tracking number VP-7."),
+                        told(
+                                "DELIVERY",
+                                "ENDED",
+                                "We had marked the parcel as delivered by mistake. It is still on its way."),
+                        told(
+                                "WITHDRAWAL",
+                                "WAITING",
+                                "We have received your withdrawal for 1 × Barolo. We will refund you once we receive the wine."),
+                        told(
+                                "WITHDRAWAL",
+                                "REFUSED",
+                                "We cannot accept the return of 1 × Barolo. It was opened."));
     }
 
     @Test
     void the_log_keeps_no_delivery_address(@Autowired JdbcClient jdbc) {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var id = order.orderId();
-        var purchase = new Purchase(List.of(), 0, null, null, true, "terms-1", "1 Sejong-daero");
+        var purchase =
+                new Purchase(List.of(), 0, null, null, true, "terms-1", "1 Sejong-daero", null);
 
         mall.publish(
                 new OrderPaid(id, 4, order.customerId(), 2, 55_000, clock.instant(), purchase));
@@ -230,7 +267,8 @@ class TimelineIT {
                         "VP-7",
                         clock.instant(),
                         null,
-                        parcels));
+                        parcels,
+                        null));
 
         assertThat(timeline(order, 8))
                 .endsWith(
@@ -276,7 +314,7 @@ class TimelineIT {
                                 "ORDER",
                                 "REFUSED",
                                 "OVERDUE",
-                                "You did not collect the wine in time. Next, we refund your payment."));
+                                "You did not collect the wine in time. Next, we will refund your payment."));
     }
 
     @Test
@@ -300,6 +338,10 @@ class TimelineIT {
                         clock.instant(),
                         null,
                         null,
+                        null,
+                        null,
+                        null,
+                        null,
                         null));
 
         assertThat(timeline(order, 12).subList(6, 12))
@@ -308,16 +350,16 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "CUSTOMER_REQUEST",
-                                "You cancelled the order. Next, we refund your payment."),
+                                "You cancelled the order. Next, we will refund your payment."),
                         STOCK_RELEASED,
                         COUPON_RETURNED,
                         over(
                                 "CUSTOMER_REQUEST",
-                                "Your order is cancelled. We refund your payment. You can order again at any time."),
+                                "Your order has been cancelled. We will refund your payment. You can order again at any time."),
                         told(
                                 "PAYMENT",
                                 "ENDED",
-                                "₩55,000 refunded. Your bank may need a few days to show it."));
+                                "₩55,000 refunded. It may take a few days to appear on your statement."));
     }
 
     @Test
@@ -333,6 +375,10 @@ class TimelineIT {
                         clock.instant(),
                         null,
                         null,
+                        null,
+                        null,
+                        null,
+                        null,
                         null));
         mall.publish(mall.cancelRequest(order));
         mall.awaitCommand(order, ReturnStock.class);
@@ -342,7 +388,7 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "CUSTOMER_REQUEST",
-                                "You cancelled the order. Next, we release the wine."));
+                                "You cancelled the order. Next, we will release the wine."));
     }
 
     @Test
@@ -359,11 +405,11 @@ class TimelineIT {
                         ended(
                                 "PAYMENT",
                                 "STOCK_LOST",
-                                "Your payment came too late: the wine was no longer reserved. Next, we return the money."),
+                                "Your payment arrived too late: the wine was no longer reserved. Next, we will refund it."),
                         STOCK_RELEASED,
                         over(
                                 "STOCK_LOST",
-                                "Your order is cancelled. If you still want the wine, please order again."));
+                                "Your order has been cancelled. If you still want the wine, please order again."));
     }
 
     @Test
@@ -379,7 +425,7 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "OVERDUE",
-                                "Your payment could not be completed because the authorisation of your bank had expired. You pay nothing for this order. Next, we release the wine."));
+                                "Your payment could not be completed because your bank's authorisation had expired. You will not be charged for this order. Next, we will release the wine."));
     }
 
     @Test
@@ -406,17 +452,17 @@ class TimelineIT {
                                         + " does not exist."),
                         over(
                                 "STOCK_OUT",
-                                "Your order is cancelled. We will e-mail you when it is available again."));
+                                "Your order has been cancelled. We will email you when it is available again."));
     }
 
     @ParameterizedTest
     @CsvSource({
         "UNKNOWN, This coupon does not exist.",
         "NOT_YOURS, This coupon belongs to another customer.",
-        "USED, This coupon was already used.",
+        "USED, This coupon has already been used.",
         "EXPIRED, This coupon has expired.",
         "NOT_YET_VALID, This coupon is not valid yet.",
-        "BELOW_MINIMUM, The order is below the minimum amount of this coupon."
+        "BELOW_MINIMUM, The order is below the minimum amount for this coupon."
     })
     void a_refused_coupon(CouponProblem problem, String why) {
         var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
@@ -430,11 +476,11 @@ class TimelineIT {
                         ended(
                                 "APPLY_COUPON",
                                 "COUPON_REJECTED",
-                                why + " Next, we release the wine."),
+                                why + " Next, we will release the wine."),
                         STOCK_RELEASED,
                         over(
                                 "COUPON_REJECTED",
-                                "Your order is cancelled. Order again without it, or with another coupon."));
+                                "Your order has been cancelled. Order again without it, or with another coupon."));
     }
 
     @Test
@@ -464,7 +510,7 @@ class TimelineIT {
                                 "WAITING",
                                 "The wine is reserved. Next, pay ₩60,000 by "
                                         + time(clock.instant().plus(RESERVATION_WINDOW))
-                                        + ", or the order is cancelled."));
+                                        + ", or the order will be cancelled."));
     }
 
     @Test
@@ -485,12 +531,12 @@ class TimelineIT {
                                 "PAYMENT_TIMEOUT",
                                 "The payment deadline was "
                                         + time(timedOut.dueAt())
-                                        + ". You pay nothing for this order. Next, we release the wine."),
+                                        + ". You will not be charged for this order. Next, we will release the wine."),
                         COUPON_RETURNED,
                         STOCK_RELEASED,
                         over(
                                 "PAYMENT_TIMEOUT",
-                                "Your order is cancelled. If you still want the wine, order again and pay before the deadline."));
+                                "Your order has been cancelled. If you still want the wine, order again and pay before the deadline."));
     }
 
     @Test
@@ -524,18 +570,18 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "CUSTOMER_REQUEST",
-                                "You cancelled the order. Next, we release the wine."),
+                                "You cancelled the order. Next, we will release the wine."),
                         STOCK_RELEASED,
                         over(
                                 "CUSTOMER_REQUEST",
-                                "Your order is cancelled. You can order again at any time."));
+                                "Your order has been cancelled. You can order again at any time."));
         assertThat(timeline(byOperator, 2))
                 .containsExactly(
                         PLACED,
                         ended(
                                 "ORDER",
                                 "OPERATOR",
-                                "We had to cancel the order. We are sorry. Next, we release the wine."));
+                                "We had to cancel the order. We are sorry. Next, we will release the wine."));
     }
 
     @Test
@@ -568,9 +614,9 @@ class TimelineIT {
 
     @ParameterizedTest
     @CsvSource({
-        "en, ko, 'Order received. Next, we check the stock.'",
+        "en, ko, 'Order received. Next, we will check the stock.'",
         "ko, en, 주문을 접수했습니다. 곧 재고를 확인합니다.",
-        ", en, 'Order received. Next, we check the stock.'",
+        ", en, 'Order received. Next, we will check the stock.'",
         ", 'ko-KR,ko;q=0.9,en;q=0.8', 주문을 접수했습니다. 곧 재고를 확인합니다.",
         ", , 주문을 접수했습니다. 곧 재고를 확인합니다."
     })
@@ -637,6 +683,7 @@ class TimelineIT {
                 "VP-7",
                 clock.instant(),
                 null,
+                null,
                 null);
     }
 
@@ -650,7 +697,8 @@ class TimelineIT {
                 new LocalizedText("서울", "Seoul"),
                 new LocalizedText("매일 10-20시", "daily 10-20"),
                 collectBy,
-                clock.instant());
+                clock.instant(),
+                null);
     }
 
     private OrderDelivered delivered(OrderPlaced order, long version) {
@@ -663,7 +711,7 @@ class TimelineIT {
         return told(
                 "CHECK_STOCK",
                 "WAITING",
-                "There are too few bottles of Almaviva. You are number %d in the queue. When it is your turn, we reserve the wine and e-mail you. If it is not your turn by %s, the order is cancelled."
+                "There are not enough bottles of Almaviva. You are number %d in the queue. When it is your turn, we will reserve the wine and email you. If your turn has not come by %s, the order will be cancelled."
                         .formatted(position, time(order.waitUntil())));
     }
 
@@ -697,6 +745,10 @@ class TimelineIT {
                             clock.instant(),
                             null,
                             null,
+                            null,
+                            null,
+                            null,
+                            null,
                             null));
         }
         mall.publish(shipped(order, 7));
@@ -726,7 +778,9 @@ class TimelineIT {
                             List.of(new PricedLine(wine, "Almaviva", 30_000, 1)),
                             List.of(new ReducedLine(wine, 12 - version, 0)),
                             0,
-                            clock.instant()));
+                            clock.instant(),
+                            null,
+                            null));
         }
         var admin = "Bearer " + TestTokens.admin(someone());
         await().untilAsserted(() ->

@@ -45,7 +45,7 @@ class TimelineTextsTest {
     @Test
     void amounts_are_in_the_currency_of_the_shop() {
         assertThat(english.sentence("payment.paid", english.money(55_000)))
-                .isEqualTo("You paid ₩55,000. Next, we pack your wine.");
+                .isEqualTo("You paid ₩55,000. Next, we will pack your wine.");
         assertThat(korean.sentence("payment.paid", korean.money(55_000)))
                 .isEqualTo("55,000원이 결제되었습니다. 곧 와인을 포장합니다.");
     }

@@ -1,5 +1,6 @@
 package com.winemall.order.backoffice.audit;
 
+import com.winemall.starter.audit.AuditChanges;
 import com.winemall.starter.audit.AuditFacts;
 import com.winemall.starter.audit.Invariant;
 import org.springframework.context.annotation.Bean;
@@ -7,6 +8,22 @@ import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
 class OrderAudit {
+
+    /// The orders that have changed or whose payments have, their sales and boxes, and all sales
+    /// that are not over.
+    @Bean
+    AuditChanges changes() {
+        return new AuditChanges(
+                """
+                select unnest(array[id, event_id, box_id])
+                from customer_order
+                where updated_at >= :since
+                union all
+                select order_id from payment where updated_at >= :since
+                union all
+                select id from sale where status not in ('KEPT', 'CLOSED')
+                """);
+    }
 
     /// Provides the order statuses, which the audit of the whole shop compares with the sagas.
     @Bean
@@ -16,9 +33,13 @@ class OrderAudit {
                 """
                 select id, status, reason, updated_at,
                        (select sum((line ->> 'quantity')::integer)
-                        from jsonb_array_elements(lines) as line) as units
+                        from jsonb_array_elements(lines) as line) as units,
+                       coupon_code is not null and exists (
+                           select from jsonb_array_elements(lines) as line
+                           where (line ->> 'discount')::bigint > coalesce((line ->> 'goodwill')::bigint, 0))
+                           as uses_coupon
                 from customer_order
-                where id > :after
+                where id > :after and (:all or id = any(:ids::uuid[]))
                 order by id
                 limit :limit
                 """);
@@ -33,7 +54,8 @@ class OrderAudit {
                 """
                 select id as event_id, product_id, quantity, available, requests,
                        case status when 'KEPT' then 'SETTLED' else status end as status
-                from sale where id > :after
+                from sale
+                where id > :after and (:all or id = any(:ids::uuid[]))
                 order by id
                 limit :limit
                 """);
@@ -48,6 +70,19 @@ class OrderAudit {
                 select id || ' is ' || status || ', due at ' || due_at
                 from customer_order
                 where due_at < now() - interval '10 seconds'
+                """);
+    }
+
+    /// A change of the delivery cost must not reach the orders that were placed before it.
+    @Bean
+    Invariant ordersKeepTheirDeliveryCost() {
+        return new Invariant(
+                "no order pays more for delivery than it cost when the order was placed",
+                """
+                select id || ' pays ' || delivery_cost || ' instead of ' || agreed_delivery_cost
+                from customer_order
+                where delivery_cost > agreed_delivery_cost
+                  and (:all or id = any(:ids::uuid[]))
                 """);
     }
 
@@ -66,11 +101,48 @@ class OrderAudit {
                 left join (
                     select order_id, sum(amount) as amount, sum(retained) as retained
                     from order_reduction
+                    where (:all or order_id = any(:ids::uuid[]))
                     group by order_id) as reduced on reduced.order_id = payment.order_id
-                where payment.refunded <> coalesce(reduced.amount, 0)
-                   or payment.status = 'CAPTURED'
-                      and payment.amount - payment.refunded
-                          <> customer_order.total + coalesce(reduced.retained, 0)
+                where (:all or payment.order_id = any(:ids::uuid[]))
+                  and (payment.refunded <> coalesce(reduced.amount, 0)
+                       or payment.status = 'CAPTURED'
+                          and payment.amount - payment.refunded
+                              <> customer_order.total + coalesce(reduced.retained, 0))
+                """);
+    }
+
+    /// A withdrawal that is open although its bottles were refunded would refund other bottles.
+    @Bean
+    Invariant announcedBottlesAreNotRefundedYet() {
+        return new Invariant(
+                "no order has fewer bottles than its customer is giving back",
+                """
+                select order_id || ' has ' || kept.units || ' of ' || product_id || ', announced '
+                       || announced.units
+                from (select order_id, product_id, sum(quantity) as units
+                      from withdrawal
+                      where status = 'REQUESTED'
+                      group by order_id, product_id) as announced
+                join customer_order on customer_order.id = order_id
+                cross join lateral (
+                    select coalesce(sum((line ->> 'quantity')::integer), 0) as units
+                    from jsonb_array_elements(lines) as line
+                    where line ->> 'productId' = product_id::text
+                      and customer_order.status <> 'CANCELLED') as kept
+                where kept.units < announced.units
+                """);
+    }
+
+    @Bean
+    Invariant aBoxPaysOneDelivery() {
+        return new Invariant(
+                "the orders in a box have one customer, and pay for one delivery",
+                """
+                select 'the box of ' || box_id
+                from customer_order
+                where box_id is not null and (:all or box_id = any(:ids::uuid[]))
+                group by box_id
+                having count(distinct customer_id) > 1 or count(*) filter (where delivery_cost > 0) > 1
                 """);
     }
 

@@ -1,63 +1,55 @@
 package com.winemall.order.backoffice.exports;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
+import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
-import com.winemall.settings.ShopCurrency;
-import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.CsvWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.math.BigDecimal;
-import java.time.ZoneId;
 import java.util.List;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes orders to a file, one row each. The orders are read in batches, so that no database
-/// connection waits for a slow download.
+/// The orders that a file is to have. They are read in batches, so that no database connection
+/// waits for a slow download.
 record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
 
-    private static final int BATCH = 1_000;
+    static final int BATCH = 1_000;
 
     private static final String HEADER =
             "id,placedAt,status,reason,customerId,wines,bottles,subtotal,discount,total,couponCode,"
                     + "fulfilment,storeId,recipient,phone,postalCode,address,country,carrier,"
-                    + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded";
+                    + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded,boxId";
 
     /// Writes a CSV file for programs, with times in UTC and money in minor units.
     void writeCsv(OutputStream out) throws IOException {
         var file = new CsvWriter(out, HEADER);
-        write(file::row, amount -> amount);
+        for (var batch : batches()) {
+            for (var order : batch) {
+                write(order, file);
+            }
+        }
         file.flush();
     }
 
-    /// Writes a spreadsheet for people, with times in the shop's zone and money with its decimals.
-    void writeXlsx(OutputStream out, ZoneId zone, ShopCurrency currency) throws IOException {
-        var file = new XlsxWriter(out, zone);
-        file.sheet("orders", HEADER);
-        write(file::row, amount -> BigDecimal.valueOf(amount, currency.digits()));
-        file.finish();
+    Iterable<List<Order>> batches() {
+        return () ->
+                Stream.iterate(
+                                orders.page(search, after, 0, BATCH),
+                                batch -> !batch.isEmpty(),
+                                batch ->
+                                        batch.size() < BATCH
+                                                ? List.of()
+                                                : orders.page(
+                                                        search, batch.getLast().id(), 0, BATCH))
+                        .iterator();
     }
 
-    private void write(Rows file, LongFunction<Number> money) throws IOException {
-        var last = after;
-        List<Order> batch;
-        do {
-            batch = orders.page(search, last, 0, BATCH);
-            for (var order : batch) {
-                write(order, file, money);
-            }
-            if (!batch.isEmpty()) {
-                last = batch.getLast().id();
-            }
-        } while (batch.size() == BATCH);
-    }
-
-    private static void write(Order order, Rows file, LongFunction<Number> money)
-            throws IOException {
+    private static void write(Order order, CsvWriter file) throws IOException {
         var shipment = order.shipment();
         var wanted = order.fulfilment();
         var address = wanted == null ? null : wanted.address();
@@ -68,15 +60,12 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                 order.reason(),
                 order.customerId(),
                 order.linesLeft().stream()
-                        .map(line ->
-                                line.quantity()
-                                        + " × "
-                                        + (line.name() == null ? line.productId() : line.name()))
+                        .map(line -> line.quantity() + " × " + titleOf(line).en())
                         .collect(Collectors.joining("; ")),
-                order.units(),
-                money.apply(order.bill().subtotal()),
-                money.apply(order.bill().discount()),
-                money.apply(order.total()),
+                order.bottles().count(),
+                order.bill().subtotal(),
+                order.bill().discount(),
+                order.total(),
                 order.checkout().couponCode(),
                 wanted == null ? null : wanted.type(),
                 wanted == null ? null : wanted.storeId(),
@@ -88,15 +77,19 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                 shipment == null ? null : shipment.carrier(),
                 shipment == null ? null : shipment.trackingNumber(),
                 order.updatedAt(),
-                money.apply(order.bill().deliveryCost()),
+                order.bill().deliveryCost(),
                 order.hold(),
                 wanted == null ? null : wanted.note(),
                 order.packedAt(),
                 shipment == null ? null : String.join("; ", shipment.trackingNumbers()),
-                order.isRefunded());
+                order.isRefunded(),
+                order.boxId());
     }
 
-    private interface Rows {
-        void row(@Nullable Object... values) throws IOException;
+    /// Returns the wine's id as long as the order does not know its title.
+    static LocalizedText titleOf(LineItem line) {
+        return line.name() == null
+                ? LocalizedText.of(line.productId().toString(), null)
+                : line.priced().title();
     }
 }

@@ -1,15 +1,16 @@
 package com.winemall.order.backoffice.exports;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.backoffice.workbooks.Workbooks;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.web.OrderView;
-import com.winemall.settings.ConsumerLaw;
-import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.Days;
 import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.PageOf;
@@ -28,24 +29,26 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// All customers' orders, oldest first.
+/// All customers' orders, oldest first unless the caller asks for the newest first.
 @RestController
 @RequestMapping(path = "/api/orders", params = "scope=all")
 class StaffOrderController {
 
     private final OrderList list;
     private final Orders orders;
-    private final ConsumerLaw law;
-    private final ShopCurrency currency;
+    private final Workbooks workbooks;
+    private final CurrentSettings settings;
 
-    StaffOrderController(OrderList list, Orders orders, ConsumerLaw law, ShopCurrency currency) {
+    StaffOrderController(
+            OrderList list, Orders orders, Workbooks workbooks, CurrentSettings settings) {
         this.list = list;
         this.orders = orders;
-        this.law = law;
-        this.currency = currency;
+        this.workbooks = workbooks;
+        this.settings = settings;
     }
 
     /// OpenAPI allows only one operation for each method and path, so this method shares its
@@ -59,11 +62,17 @@ class StaffOrderController {
             name = "scope",
             in = ParameterIn.QUERY,
             description =
-                    "For staff: all customers' orders. `q`, `refunded`, `from`, `until` and files need it.",
+                    "For staff: all customers' orders. `q`, `refunded`, `from`, `until`, `newestFirst` and files need it.",
             schema = @Schema(type = "string", allowableValues = "all"))
-    PageOf<OrderView> all(@Valid Filter filter, @Valid Paging paging) {
+    PageOf<OrderView> all(
+            @Valid Filter filter,
+            @RequestParam(defaultValue = "false") boolean newestFirst,
+            @Valid Paging paging) {
         var search = search(filter);
-        var page = list.page(search, after(paging), paging.offset(), paging.size());
+        var page =
+                newestFirst
+                        ? list.newestFirst(search, after(paging), paging.offset(), paging.size())
+                        : list.page(search, after(paging), paging.offset(), paging.size());
         return PageOf.of(page, paging, () -> list.count(search)).map(OrderView::forStaff);
     }
 
@@ -74,11 +83,17 @@ class StaffOrderController {
         return CsvWriter.download("orders.csv", file(request, filter, paging)::writeCsv);
     }
 
+    /// People read this file, so it is in the language of `Accept-Language`.
     @GetMapping(produces = XlsxWriter.TYPE)
     ResponseEntity<StreamingResponseBody> xlsx(
-            HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
-        var file = file(request, filter, paging);
-        return XlsxWriter.download("orders.xlsx", out -> file.writeXlsx(out, law.zone(), currency));
+            Caller caller, HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
+
+        var selection = file(request, filter, paging);
+        return workbooks.download(
+                "orders.xlsx",
+                caller,
+                request,
+                file -> new OrderSheets(selection, orders, file).write());
     }
 
     private OrderFile file(HttpServletRequest request, Filter filter, Paging paging) {
@@ -100,7 +115,7 @@ class StaffOrderController {
         return new Search(
                 filter.status(),
                 filter.q(),
-                Days.of(filter.from(), filter.until(), law.zone()),
+                Days.of(filter.from(), filter.until(), settings.get().zone()),
                 filter.refunded());
     }
 

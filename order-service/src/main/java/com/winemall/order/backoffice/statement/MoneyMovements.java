@@ -1,82 +1,172 @@
 package com.winemall.order.backoffice.statement;
 
 import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.DiscountShares;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.spreadsheets.Days;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Reads when money was taken and given back.
 @Repository
 public class MoneyMovements {
 
+    /// Missing numbers are allowed, because the lines of older orders lack the newer fields.
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                    .build();
+
+    /// A late charge may have another amount than its payment; its refund tells which.
+    private static final String PAID = "coalesce(refund.amount + payment.refunded, payment.amount)";
+
     /// A live shop sees only its real payments, and a shop in trial mode only its test payments.
     private static final String MOVEMENTS =
             """
             from (
-                -- A late charge may have another amount; its refund tells which.
-                select captured_at as at, 'PAYMENT' as kind, payment.order_id,
-                       coalesce(refund.amount + refunded, payment.amount) as amount
-                from payment
-                left join refund on refund.id = payment.order_id
+                select captured_at as at, 'PAYMENT' as kind, payment.order_id, %s as amount
+                from payment left join refund on refund.id = payment.order_id
                 union all
-                select at, kind, order_id, -amount
-                from returned_money) as movement
-            join payment using (order_id)
-            where at >= :start and at < :end and movement.amount <> 0 and test = :test
-            """;
+                select at, kind, order_id, -amount from returned_money) as movement
+            join payment on payment.order_id = movement.order_id and test = :test
+            """
+                    .formatted(PAID);
+
+    private static final String IN_DAYS = "at >= :start and at < :end";
+
+    /// One statement reads an order with its reductions, so that they fit together.
+    private static final String PAID_ORDERS =
+            """
+            select customer_order.id, customer_id, event_id, customer_order.status, lines, discount,
+                   delivery_cost, vat_percent, captured_at, %s as paid, reference,
+                   (thresholds ->> 'deliveryFreeFrom')::bigint > 0 as had_free_delivery,
+                   (select jsonb_agg(jsonb_build_object('removed', removed, 'amount', amount,
+                                                        'retained', retained, 'repriced', repriced)
+                                     order by order_version, id)
+                    from order_reduction
+                    where order_id = customer_order.id
+                      and (amount + retained > 0 or requested_at > captured_at)) as reductions,
+                   (select jsonb_agg(jsonb_build_object('at', at, 'kind', kind, 'amount', amount)
+                                     order by at, amount)
+                    from returned_money
+                    where order_id = customer_order.id and amount <> 0) as returned
+            from customer_order
+            join payment on payment.order_id = customer_order.id
+            left join refund on refund.id = customer_order.id
+            where customer_order.id = any(:ids::uuid[])
+            """
+                    .formatted(PAID);
+
+    private static final Instant FAR_FUTURE = Instant.parse("9999-01-01T00:00:00Z");
 
     private final JdbcClient jdbc;
-    private final PaymentMode mode;
+    private final Supplier<PaymentMode> mode;
 
-    MoneyMovements(JdbcClient jdbc, PaymentMode mode) {
+    MoneyMovements(JdbcClient jdbc, Supplier<PaymentMode> mode) {
         this.jdbc = jdbc;
         this.mode = mode;
     }
 
-    /// Returns the movements of these days, ordered by time.
-    List<Movement> in(Days days) {
-        return select(
-                        "at, kind, movement.amount, order_id, reference",
-                        "order by at, order_id",
-                        days)
-                .query((row, _) ->
-                        new Movement(
-                                instant(row, "at"),
-                                Kind.valueOf(row.getString("kind")),
-                                row.getLong("amount"),
-                                new OrderId(row.getObject("order_id", UUID.class)),
-                                row.getString("reference")))
+    /// @param days may be without limits only for a sale
+    /// @param sale only the orders of this release or allocation; null for all orders
+    public Ledger ledger(Days days, @Nullable EventId sale) {
+        var condition = sale == null ? IN_DAYS : IN_DAYS + " and event_id = :sale";
+        // An order that a coupon has made free moves no money, but its bottles are sold.
+        var keys =
+                select(
+                                """
+                                select distinct at, movement.order_id, kind
+                                %s join customer_order on customer_order.id = movement.order_id
+                                where %s and (movement.amount <> 0
+                                              or kind = 'PAYMENT' and replaces is null and customer_order.status <> 'CANCELLED')
+                                order by at, movement.order_id, kind
+                                """
+                                        .formatted(MOVEMENTS, condition),
+                                days)
+                        .param("sale", sale == null ? null : sale.value())
+                        .query((row, _) ->
+                                new Ledger.Key(
+                                        instant(row, "at"),
+                                        new OrderId(row.getObject("order_id", UUID.class)),
+                                        Booking.Kind.valueOf(row.getString("kind"))))
+                        .list();
+        return new Ledger(keys, this::paidOrders);
+    }
+
+    private List<PaidOrder> paidOrders(Set<OrderId> ids) {
+        return jdbc.sql(PAID_ORDERS)
+                .param("ids", texts(ids, OrderId::value))
+                .query((row, _) -> paidOrder(row))
                 .list();
+    }
+
+    private static PaidOrder paidOrder(ResultSet row) throws SQLException {
+        var sale = row.getObject("event_id", UUID.class);
+        var lines = listOf(row.getString("lines"), LineItem[].class);
+        // The lines of older orders do not have their shares of the discount.
+        long unshared =
+                row.getLong("discount") - lines.stream().mapToLong(LineItem::discount).sum();
+        return new PaidOrder(
+                new OrderId(row.getObject("id", UUID.class)),
+                new CustomerId(row.getObject("customer_id", UUID.class)),
+                sale == null ? null : new EventId(sale),
+                OrderStatus.valueOf(row.getString("status")).isEnded(),
+                DiscountShares.add(lines, unshared),
+                row.getLong("delivery_cost"),
+                row.getBoolean("had_free_delivery"),
+                row.getBigDecimal("vat_percent"),
+                // A payment without a time of capture is in no statement, but its returns are.
+                Objects.requireNonNullElse(instantOrNull(row, "captured_at"), Instant.EPOCH),
+                row.getLong("paid"),
+                row.getString("reference"),
+                listOf(row.getString("reductions"), PaidOrder.Reduced[].class),
+                listOf(row.getString("returned"), PaidOrder.Returned[].class));
+    }
+
+    private static <T> List<T> listOf(@Nullable String json, Class<T[]> type) {
+        return json == null ? List.of() : List.of(JSON.readValue(json, type));
     }
 
     public Sales sales(Days days) {
         return select(
                         """
-                        count(*) filter (where kind = 'PAYMENT') as orders,
+                        select count(*) filter (where kind = 'PAYMENT') as orders,
                         coalesce(sum(movement.amount) filter (where kind = 'PAYMENT'), 0) as paid,
                         coalesce(-sum(movement.amount) filter (where kind <> 'PAYMENT'), 0) as back
-                        """,
-                        "",
+                        %s where %s and movement.amount <> 0
+                        """
+                                .formatted(MOVEMENTS, IN_DAYS),
                         days)
                 .query((row, _) ->
                         new Sales(row.getLong("orders"), row.getLong("paid"), row.getLong("back")))
                 .single();
     }
 
-    private JdbcClient.StatementSpec select(String columns, String order, Days days) {
-        return jdbc.sql("select " + columns + " " + MOVEMENTS + order)
-                .param("start", utc(Objects.requireNonNull(days.start())))
-                .param("end", utc(Objects.requireNonNull(days.end())))
-                .param("test", mode.test());
+    private JdbcClient.StatementSpec select(String sql, Days days) {
+        return jdbc.sql(sql)
+                .param("start", utc(Objects.requireNonNullElse(days.start(), Instant.EPOCH)))
+                .param("end", utc(Objects.requireNonNullElse(days.end(), FAR_FUTURE)))
+                .param("test", mode.get().test());
     }
 
     /// The sums of the statement, in minor units.
@@ -84,20 +174,4 @@ public class MoneyMovements {
     /// @param orders that were paid
     /// @param returned by refunds and chargebacks, also of earlier payments
     public record Sales(long orders, long paid, long returned) {}
-
-    /// @param amount in minor units; negative if the money left the shop
-    /// @param reference the provider's own id of the payment
-    record Movement(
-            Instant at, Kind kind, long amount, OrderId orderId, @Nullable String reference) {}
-
-    enum Kind {
-        PAYMENT,
-        /// The provider has confirmed a refund. The amount is positive if the customer's bank sent
-        /// the refund back.
-        REFUND,
-        /// Staff paid the refund in another way, so it is not in the provider's ledger.
-        REFUND_BY_STAFF,
-        /// A dispute was lost. It is listed on the day on which the shop learnt of the decision.
-        CHARGEBACK
-    }
 }

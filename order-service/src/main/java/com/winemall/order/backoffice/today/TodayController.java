@@ -2,7 +2,7 @@ package com.winemall.order.backoffice.today;
 
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.Days;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Clock;
@@ -18,25 +18,25 @@ class TodayController {
 
     private final MoneyMovements money;
     private final JdbcClient jdbc;
-    private final ConsumerLaw law;
+    private final CurrentSettings settings;
     private final Clock clock;
 
-    TodayController(MoneyMovements money, JdbcClient jdbc, ConsumerLaw law, Clock clock) {
+    TodayController(MoneyMovements money, JdbcClient jdbc, CurrentSettings settings, Clock clock) {
         this.money = money;
         this.jdbc = jdbc;
-        this.law = law;
+        this.settings = settings;
         this.clock = clock;
     }
 
     @Operation(summary = "Get the day's sales, and what is to be packed")
     @GetMapping("/api/today")
     Today today() {
-        var day = LocalDate.ofInstant(clock.instant(), law.zone());
+        var day = LocalDate.ofInstant(clock.instant(), settings.get().zone());
         return new Today(day, salesOn(day), salesOn(day.minusDays(1)), inShop());
     }
 
     private Sales salesOn(LocalDate day) {
-        return money.sales(Days.of(day, day, law.zone()));
+        return money.sales(Days.of(day, day, settings.get().zone()));
     }
 
     private PaidOrders inShop() {
@@ -44,14 +44,14 @@ class TodayController {
                         """
                         select count(*) filter (where is_to_pack) as to_pack,
                                min(captured_at) filter (where is_to_pack) as oldest_paid_at,
-                               count(*) filter (where hold is null and in_shop.status = 'PREPARING'
+                               count(*) filter (where not is_held and in_shop.status = 'PREPARING'
                                                   and not is_to_pack) as packed,
-                               count(*) filter (where hold is null and in_shop.status = 'READY')
+                               count(*) filter (where not is_held and in_shop.status = 'READY')
                                    as ready,
-                               count(*) filter (where hold is not null) as on_hold
-                        from (select id as order_id, status, hold,
-                                     hold is null and status = 'PREPARING' and packed_at is null
-                                         as is_to_pack
+                               count(*) filter (where is_held) as on_hold
+                        from (select id as order_id, status, hold is not null or in_doubt as is_held,
+                                     hold is null and not in_doubt and status = 'PREPARING'
+                                         and packed_at is null as is_to_pack
                               from customer_order
                               where status in ('PREPARING', 'READY')) as in_shop
                         left join payment using (order_id)

@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.address.AddressSearch.Answer;
 import com.winemall.order.fulfilment.address.EarlierAddresses.EarlierAddress;
 import com.winemall.order.orders.PostalCodes;
+import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
@@ -13,9 +14,9 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -36,10 +37,15 @@ class AddressController {
 
     private final EarlierAddresses earlier;
     private final Optional<AddressSearch> search;
+    private final Supplier<OrderSettings> settings;
 
-    AddressController(EarlierAddresses earlier, Optional<AddressSearch> search) {
+    AddressController(
+            EarlierAddresses earlier,
+            Optional<AddressSearch> search,
+            Supplier<OrderSettings> settings) {
         this.earlier = earlier;
         this.search = search;
+        this.settings = settings;
     }
 
     @Operation(summary = "List the addresses of the customer's earlier orders")
@@ -62,7 +68,7 @@ class AddressController {
     @GetMapping("/api/addresses/rules")
     AddressRules rules() {
         return new AddressRules(
-                List.of(Locale.getISOCountries()),
+                settings.get().fulfilment().countries(),
                 PostalCodes.NONE,
                 search.map(AddressSearch::country).orElse(null));
     }
@@ -80,13 +86,13 @@ class AddressController {
             case Answer.TooVague _ ->
                     throw new ProblemException(
                             SEARCH_TOO_VAGUE,
-                            "Search for a road with its number, or for a building's name");
+                            "Search for a street and number, or for the name of a building");
             case Answer.NoAnswer _ ->
                     throw new ProblemException(SEARCH_UNAVAILABLE, "Enter the address by hand");
         };
     }
 
-    /// @param countries all, by their two letters (ISO 3166-1)
+    /// @param countries that the shop sends to, by their two letters (ISO 3166-1)
     /// @param searchIn the country whose addresses can be searched for
     record AddressRules(
             List<String> countries, List<String> withoutPostalCode, @Nullable String searchIn) {}

@@ -2,25 +2,41 @@ package com.winemall.order.fulfilment.withdrawal;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.fulfilment.withdrawal.WithdrawHandler.Outcome;
-import com.winemall.order.fulfilment.withdrawal.Withdrawal.Status;
+import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.ShopCalendar;
+import com.winemall.order.orders.Withdrawals;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.Withdrawal;
+import com.winemall.order.orders.core.Withdrawal.Status;
+import com.winemall.order.orders.core.WithdrawalPeriod;
+import com.winemall.order.orders.core.WithdrawalRules;
+import com.winemall.order.orders.core.WithdrawalRules.Outcome;
 import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -38,14 +54,23 @@ class WithdrawalController {
     private static final Problem NOT_WITHDRAWABLE =
             new Problem("NOT_WITHDRAWABLE", 409, "The wine cannot be given back");
 
-    private final WithdrawHandler handler;
+    private final OrderBatches batches;
     private final Withdrawals withdrawals;
     private final Orders orders;
+    private final CurrentSettings settings;
+    private final ShopCalendar calendar;
 
-    WithdrawalController(WithdrawHandler handler, Withdrawals withdrawals, Orders orders) {
-        this.handler = handler;
+    WithdrawalController(
+            OrderBatches batches,
+            Withdrawals withdrawals,
+            Orders orders,
+            CurrentSettings settings,
+            ShopCalendar calendar) {
+        this.batches = batches;
         this.withdrawals = withdrawals;
         this.orders = orders;
+        this.settings = settings;
+        this.calendar = calendar;
     }
 
     @Operation(summary = "List the returns of an order")
@@ -55,7 +80,9 @@ class WithdrawalController {
                 orders.find(new OrderId(id))
                         .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
                         .orElseThrow(() -> OrderProblem.notFound(id));
-        return new OfOrder(handler.periodOf(order).end(), withdrawals.of(order.id()));
+        return new OfOrder(
+                WithdrawalPeriod.of(order, settings.get().law(), calendar.closedDays()).end(),
+                List.copyOf(withdrawals.of(Set.of(order.id()))));
     }
 
     @Operation(summary = "Announce that bottles are given back")
@@ -63,42 +90,76 @@ class WithdrawalController {
     @ResponseStatus(HttpStatus.CREATED)
     Withdrawal request(Caller caller, @PathVariable UUID id, @Valid @RequestBody Bottles body) {
         return done(
-                handler.request(
+                batches.change(
                         new OrderId(id),
-                        caller.id(),
-                        new ProductId(body.productId()),
-                        body.quantity()));
+                        order -> order.customerId().equals(caller.id()),
+                        it ->
+                                it.withdrawals()
+                                        .request(
+                                                new ProductId(body.productId()), body.quantity())));
     }
 
     /// Lists the withdrawals of all customers for staff, the oldest first.
+    ///
+    /// @param awaited true for all whose bottles have not come back, whatever their status
     @Operation(summary = "List the returns of all orders")
     @GetMapping("/api/withdrawals")
     PageOf<Withdrawal> all(
-            @RequestParam(defaultValue = "REQUESTED") Status status, @Valid Paging paging) {
-        return withdrawals.page(status, paging);
+            @RequestParam(defaultValue = "REQUESTED") Status status,
+            @RequestParam(defaultValue = "false") boolean awaited,
+            @Valid Paging paging) {
+        var wanted = awaited ? null : status;
+        var page = withdrawals.page(wanted, paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, withdrawals.count(wanted));
     }
 
-    /// Records that staff have received the bottles, and refunds them.
+    /// Records that staff have received the bottles, or some of them, and refunds them unless that
+    /// was done in advance.
     @Operation(summary = "Receive returned bottles, and refund them")
     @PostMapping("/api/withdrawals/{id}/receipt")
     Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody Receipt body) {
-        return done(handler.takeBack(id, body.restock()));
+        return done(change(id, _ -> true, it -> it.receive(id, body.toReceipt())));
     }
 
-    /// The customer keeps the bottles, or staff cannot take them back.
+    /// The customer gets the reason by mail.
+    @Operation(summary = "Refuse a return")
+    @PostMapping("/api/withdrawals/{id}/refusal")
+    Withdrawal refuse(@PathVariable UUID id, @Valid @RequestBody Refusal body) {
+        return done(change(id, _ -> true, it -> it.refuse(id, body.message().strip())));
+    }
+
+    /// The customer keeps the bottles. If staff call this, they refuse the return without giving a
+    /// reason.
     @Operation(summary = "End a return without a refund")
     @DeleteMapping("/api/withdrawals/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void end(Caller caller, @PathVariable UUID id) {
-        done(handler.end(id, order -> caller.isStaff() || order.customerId().equals(caller.id())));
+        done(
+                change(
+                        id,
+                        order -> caller.isStaff() || order.customerId().equals(caller.id()),
+                        it ->
+                                it.order().customerId().equals(caller.id())
+                                        ? it.end(id)
+                                        : it.refuse(id, null)));
     }
 
-    private static Withdrawal done(Outcome outcome) {
-        return switch (outcome) {
+    private Optional<Outcome> change(
+            UUID id, Predicate<Order> isAllowed, Function<WithdrawalRules, Outcome> rule) {
+        return withdrawals
+                .find(id)
+                .flatMap(found ->
+                        batches.change(
+                                found.orderId(), isAllowed, it -> rule.apply(it.withdrawals())));
+    }
+
+    private static Withdrawal done(Optional<Outcome> outcome) {
+        return switch (outcome.orElseThrow(
+                () ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND, "There is no such order or withdrawal"))) {
             case Outcome.Done(var withdrawal) -> withdrawal;
-            case Outcome.NotFound _ ->
-                    throw new ProblemException(
-                            CommonProblem.NOT_FOUND, "There is no such order or withdrawal");
+
             case Outcome.NotPossible(var detail) ->
                     throw new ProblemException(NOT_WITHDRAWABLE, detail);
         };
@@ -108,8 +169,31 @@ class WithdrawalController {
     @Schema(name = "Withdrawals")
     record OfOrder(@Nullable Instant until, List<Withdrawal> withdrawals) {}
 
-    record Bottles(@NotNull UUID productId, @Min(1) @Max(999) int quantity) {}
+    record Bottles(@NotNull UUID productId, @Min(1) @Max(999) int quantity) implements StrictBody {}
 
+    /// @param message the reason, for the customer
+    @Schema(name = "WithdrawalRefusal")
+    record Refusal(@NotBlank @Size(max = 500) String message) implements StrictBody {}
+
+    /// @param restock whether the bottles are sold again
+    /// @param quantity all that were announced if absent; the others become a withdrawal of their
+    ///   own
+    /// @param deduction from the refund, in minor units
+    /// @param message for the customer, on the order's page and in the mail about the refund
     @Schema(name = "WithdrawalReceipt")
-    record Receipt(@NotNull Boolean restock) {}
+    record Receipt(
+            @NotNull Boolean restock,
+            @Nullable @Min(1) @Max(999) Integer quantity,
+            @Nullable @Min(0) Long deduction,
+            @Nullable @Size(max = 500) String message)
+            implements StrictBody {
+
+        Withdrawal.Receipt toReceipt() {
+            return new Withdrawal.Receipt(
+                    quantity,
+                    Objects.requireNonNullElse(deduction, 0L),
+                    restock,
+                    message == null || message.isBlank() ? null : message.strip());
+        }
+    }
 }

@@ -41,7 +41,29 @@ public record Bill(List<LineItem> lines, long subtotal, long discount, long deli
                         .findFirst()
                         .orElse(null);
         return new LineItem(
-                line.productId(), line.name(), line.unitPrice(), line.quantity(), shownPrice, 0, 0);
+                line.productId(),
+                line.name(),
+                line.nameKo(),
+                line.unitPrice(),
+                line.quantity(),
+                shownPrice,
+                0,
+                0,
+                line.packSize(),
+                0);
+    }
+
+    /// Returns this bill with another line for the same wine.
+    Bill with(LineItem line) {
+        return of(
+                lines.stream()
+                        .map(it -> it.productId().equals(line.productId()) ? line : it)
+                        .toList(),
+                deliveryCost);
+    }
+
+    Bill withDeliveryCost(long cost) {
+        return new Bill(lines, subtotal, discount, cost);
     }
 
     public long total() {

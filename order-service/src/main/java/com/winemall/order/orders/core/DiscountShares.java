@@ -3,6 +3,8 @@ package com.winemall.order.orders.core;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 
 /// Splits a discount among lines in proportion to their prices. The shares add up to the discount
 /// exactly, and the same lines always get the same shares.
@@ -13,29 +15,47 @@ public final class DiscountShares {
     /// @param discount in minor units, at most the price of all lines; added to what the lines have
     ///   already
     public static List<LineItem> add(List<LineItem> lines, long discount) {
-        if (discount == 0) {
+        return split(lines, discount, LineItem::price, LineItem::plusCouponShare);
+    }
+
+    /// Like [#add], for an amount that staff refund for the whole order.
+    static List<LineItem> addGoodwill(List<LineItem> lines, long amount) {
+        return split(lines, amount, LineItem::price, LineItem::plusGoodwill);
+    }
+
+    /// Takes a part of the coupon's discount away again, in proportion to the lines' shares of it.
+    static List<LineItem> remove(List<LineItem> lines, long discount) {
+        return split(
+                lines,
+                discount,
+                LineItem::couponShare,
+                (line, part) -> line.plusCouponShare(-part));
+    }
+
+    private static List<LineItem> split(
+            List<LineItem> lines,
+            long amount,
+            ToLongFunction<LineItem> weight,
+            BiFunction<LineItem, Long, LineItem> withPart) {
+        if (amount == 0) {
             return lines;
         }
-        long all = lines.stream().mapToLong(LineItem::price).sum();
-        if (discount < 0 || discount > all) {
-            throw new IllegalArgumentException("no discount of %d on %d".formatted(discount, all));
+        long all = lines.stream().mapToLong(weight).sum();
+        if (amount < 0 || amount > all) {
+            throw new IllegalArgumentException("no discount of %d on %d".formatted(amount, all));
         }
-        List<LineItem> discounted = new ArrayList<>(lines.size());
-        long priceSoFar = 0;
-        long discountSoFar = 0;
+        List<LineItem> changed = new ArrayList<>(lines.size());
+        long weightSoFar = 0;
+        long amountSoFar = 0;
         for (var line : lines) {
             // The running total is rounded instead of each share, so no remainder is left at the
             // end.
-            priceSoFar += line.price();
-            long next = part(discount, priceSoFar, all);
-            discounted.add(
-                    line.with(
-                            line.quantity(),
-                            line.discount() + next - discountSoFar,
-                            line.writtenOff()));
-            discountSoFar = next;
+            weightSoFar += weight.applyAsLong(line);
+            long next = part(amount, weightSoFar, all);
+            changed.add(withPart.apply(line, next - amountSoFar));
+            amountSoFar = next;
         }
-        return discounted;
+        return changed;
     }
 
     private static long part(long discount, long price, long all) {

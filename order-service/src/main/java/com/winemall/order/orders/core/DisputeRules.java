@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the disputes of an order's payment, puts the order on hold, and publishes an event that
-/// tells staff about each new dispute.
+/// tells staff about each new dispute. Another event tells that a dispute is lost.
 public record DisputeRules(Order order, OrderBatch batch) {
 
     /// Stores the disputes that are new or have changed. A decision that staff have recorded is
@@ -90,11 +90,23 @@ public record DisputeRules(Order order, OrderBatch batch) {
     }
 
     private void store(Dispute dispute, @Nullable String decidedBy, boolean isNews) {
+        boolean wasLost =
+                with(DisputeStatus.LOST).stream().anyMatch(it -> it.id().equals(dispute.id()));
         batch.disputes.put(new OrderDispute(order.id(), dispute, decidedBy));
-        order.setHold(hold(), batch.now);
+        new DeadlineRules(order, batch).setHold(hold());
+        if (!wasLost && dispute.status() == DisputeStatus.LOST) {
+            batch.events.add(OrderEvents.chargedBack(order, dispute, isNothingKept()));
+        }
         if (isNews && dispute.status() == DisputeStatus.OPEN) {
             batch.events.add(OrderEvents.disputed(order, dispute));
         }
+    }
+
+    private boolean isNothingKept() {
+        var payment = batch.payments.find(order);
+        return payment == null
+                || with(DisputeStatus.LOST).stream().mapToLong(Dispute::amount).sum()
+                        >= payment.rest();
     }
 
     private @Nullable FulfilmentHold hold() {

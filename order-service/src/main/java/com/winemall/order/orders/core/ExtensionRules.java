@@ -7,6 +7,7 @@ import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 
 /// Gives a customer more time to pay. The deadline moves once product-service holds the stock for
@@ -34,12 +35,30 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         }
         var later =
                 Objects.requireNonNull(order.paymentDueAt())
-                        .plus(batch.settings.times().paymentWindow());
-        var extension =
-                batch.extensions.put(
-                        last == null
-                                ? PaymentExtension.first(order.id(), later)
-                                : last.next(later));
+                        .plus(batch.settings.timesToPay().paymentWindow());
+        askForHold(
+                last == null ? PaymentExtension.first(order.id(), later) : last.next(later), false);
+        return new Outcome.Unanswered(order);
+    }
+
+    /// Moves the deadline because the shop has decided so, whatever other orders wait for the wine.
+    void grant(Instant later) {
+        var last = batch.extensions.find(order);
+        askForHold(
+                last == null ? PaymentExtension.first(order.id(), later) : last.replacedBy(later),
+                true);
+    }
+
+    /// Returns the payment deadline, or the later one that product-service has yet to confirm.
+    Instant latestDeadline() {
+        var last = batch.extensions.find(order);
+        return last != null && last.status() == PaymentExtension.Status.REQUESTED
+                ? last.paymentDueAt()
+                : Objects.requireNonNull(order.paymentDueAt());
+    }
+
+    private void askForHold(PaymentExtension extension, boolean despiteQueue) {
+        batch.extensions.put(extension);
         var lines =
                 order.lines().stream()
                         .map(line -> new OrderLine(line.productId(), line.quantity()))
@@ -49,8 +68,8 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                         extension.commandId(),
                         order.id(),
                         lines,
-                        extension.paymentDueAt().plus(HOLD_MARGIN)));
-        return new Outcome.Unanswered(order);
+                        extension.paymentDueAt().plus(HOLD_MARGIN),
+                        despiteQueue ? true : null));
     }
 
     /// @return false if the reply does not answer the open request, or the order no longer awaits a
@@ -89,7 +108,10 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
         record LimitReached(Order order) implements Outcome {}
 
-        /// The order cannot be paid now.
+        /// Staff have chosen a deadline that is not between these two.
+        record OutOfRange(Instant earliest, Instant latest) implements Outcome {}
+
+        /// The order cannot be paid or collected now.
         record WrongStatus(Order order) implements Outcome {}
 
         /// product-service has not answered yet. The deadline moves when it grants the request.

@@ -10,5 +10,9 @@ public enum FulfilmentHold {
     CHARGEBACK,
     /// Another customer's order of the same release has the same mailbox, phone number, address or
     /// card. Staff either clear the order or cancel it.
-    REVIEW
+    REVIEW,
+
+    /// The order differs from the provider's ledger, or the audit names it. The hold ends when the
+    /// finding is repaired or acknowledged. Any other hold takes precedence.
+    IN_DOUBT
 }

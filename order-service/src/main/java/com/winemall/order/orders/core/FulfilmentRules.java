@@ -2,13 +2,16 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
+import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// How an order reaches its customer: in a store or by a carrier.
+/// How an order reaches its customer: in a store or by a carrier. Several orders can share a box,
+/// so the steps of a parcel are taken through [BoxRules].
 public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
@@ -24,12 +27,14 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.WrongStatus(order);
         }
         var bill = order.bill();
-        long deliveryCost = settings().deliveryCostOf(wanted, bill.subtotal());
+        var agreed = settings().asAgreedFor(order);
+        long deliveryCost = agreed.deliveryCostOf(wanted, order.thresholds().countedSubtotal(bill));
         if (bill.subtotal() - bill.discount() + deliveryCost
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
         }
         order.choose(wanted, deliveryCost, batch.now);
+        order.setThresholds(order.thresholds().withDelivery(order.bill(), wanted, agreed));
         return new Outcome.Done(order);
     }
 
@@ -55,12 +60,35 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.packedAt() != null) {
             return new Outcome.Packed();
         }
+        if (!byStaff && changesCountryOfPaidOrder(wanted)) {
+            return new Outcome.CountryIsFixed();
+        }
+        // An order keeps its country, even if the shop has stopped sending there since.
+        if (!settings().reaches(wanted) && !order.goesToCountryOf(wanted)) {
+            return new Outcome.CountryNotServed();
+        }
         order.changeAddress(wanted, batch.now);
         return isPaid ? done(OrderEvents.addressChanged(order, byStaff)) : new Outcome.Done(order);
     }
 
-    /// Makes the address final, so that its label can be printed.
+    /// Another country means other taxes, laws and costs than those of the order that was paid.
+    boolean changesCountryOfPaidOrder(Fulfilment wanted) {
+        boolean isPaid =
+                order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
+        return isPaid && order.fulfilment() != null && !order.goesToCountryOf(wanted);
+    }
+
+    /// Records that the box has what the order says, and makes the address final, so that its label
+    /// can be printed. An order without an address can only be packed to confirm changed contents.
     public Outcome pack() {
+        if (order.status().isInShop()
+                && order.hold() == null
+                && order.contentsChangedAt() != null) {
+            order.markContentsChecked(batch.now);
+            if (order.fulfilment() == null || !canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
+                return new Outcome.Done(order);
+            }
+        }
         if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
             return new Outcome.NotForDelivery(order);
         }
@@ -98,8 +126,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.PREPARING) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.hold() != null) {
-            return new Outcome.OnHold(order.hold());
+        var obstacle = whyNotGivenOut();
+        if (obstacle != null) {
+            return obstacle;
         }
         var wanted = order.fulfilment();
         var store =
@@ -107,10 +136,18 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (store == null) {
             return new Outcome.UnknownStore();
         }
-        order.makeReady(
-                new Pickup(store.id(), code, batch.now.plus(settings().collectWithin())),
-                batch.now);
-        return done(OrderEvents.ready(order, store));
+        order.makeReady(new Pickup(store.id(), code, deadlines().startTimeToCollect()), batch.now);
+        return done(OrderEvents.ready(order, store, false));
+    }
+
+    /// Undoes [#ready]. The order gets a new code and a new deadline when it is really ready.
+    public Outcome withdrawReadiness() {
+        if (order.status() != OrderStatus.READY) {
+            return new Outcome.WrongStatus(order);
+        }
+        order.withdrawReadiness(batch.now);
+        return done(
+                new ReadinessWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     /// @param staffId who has checked the customer's identity document
@@ -119,8 +156,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.READY || pickup == null) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.hold() != null) {
-            return new Outcome.OnHold(order.hold());
+        var obstacle = whyNotGivenOut();
+        if (obstacle != null) {
+            return obstacle;
         }
         var pause = pickup.pauseLeft(batch.now);
         if (pause.isPositive()) {
@@ -145,8 +183,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (!isOnItsWay && order.status() != OrderStatus.PREPARING) {
             return new Outcome.WrongStatus(order);
         }
-        if (!isOnItsWay && order.hold() != null) {
-            return new Outcome.OnHold(order.hold());
+        var obstacle = isOnItsWay ? null : whyNotGivenOut();
+        if (obstacle != null) {
+            return obstacle;
         }
         // The label may have been printed before the address was changed.
         if (!isOnItsWay && order.addressChangedAt() != null && order.packedAt() == null) {
@@ -172,6 +211,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.isRefunded()) {
             return new Outcome.Refunded();
         }
+
         order.withdrawShipment(batch.now);
         return done(
                 new ShipmentWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
@@ -185,13 +225,31 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
     }
 
+    /// Undoes [#deliver]. The time to give wine back has no end until the real delivery is
+    /// recorded.
+    Outcome withdrawDelivery() {
+        if (order.status() != OrderStatus.DELIVERED) {
+            return new Outcome.WrongStatus(order);
+        }
+        var receivedAt = order.receivedAt();
+        order.withdrawDelivery(batch.now);
+        // The parcel may still be in the shop, with units that were refunded since.
+        if (receivedAt != null
+                && batch.reductions.of(order).stream()
+                        .anyMatch(it ->
+                                !it.removed().isEmpty()
+                                        && !it.requestedAt().isBefore(receivedAt))) {
+            order.markContentsChanged(batch.now);
+        }
+        return done(
+                new DeliveryWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
     /// Puts a paid order that has not left the shop on hold for review. If the order is already on
     /// hold for another reason, that reason takes precedence.
     public Outcome holdForReview() {
-        if (order.hold() == null
-                && (order.status() == OrderStatus.PREPARING
-                        || order.status() == OrderStatus.READY)) {
-            order.setHold(FulfilmentHold.REVIEW, batch.now);
+        if (order.storedHold() == null && order.status().isInShop()) {
+            deadlines().setHold(FulfilmentHold.REVIEW);
         }
         return new Outcome.Done(order);
     }
@@ -199,14 +257,31 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     /// Ends the hold that [#holdForReview] has set. A hold for any other reason stays.
     public Outcome endReview() {
         if (order.hold() == FulfilmentHold.REVIEW) {
-            order.setHold(null, batch.now);
+            deadlines().setHold(null);
         }
         return new Outcome.Done(order);
     }
 
+    /// The customer's choice holds even if the shop has stopped offering it since.
     private boolean canReachItsCustomerBy(Fulfilment.Type type) {
         var wanted = order.fulfilment();
-        return settings().offers(type) && (wanted == null || wanted.type() == type);
+        return wanted == null ? settings().offers(type) : wanted.type() == type;
+    }
+
+    /// Returns why the bottles of a paid order must stay in the shop, or null if they can leave.
+    private @Nullable Outcome whyNotGivenOut() {
+        if (order.hold() != null) {
+            return new Outcome.OnHold(order.hold());
+        }
+        if (new ReplacementRules(order, batch).isNoLongerPaidFor()) {
+            return new Outcome.ReplacementNotPaidFor();
+        }
+        // The box may have been filled before units were cancelled or refunded.
+        return order.contentsChangedAt() == null ? null : new Outcome.ContentsNotChecked();
+    }
+
+    private DeadlineRules deadlines() {
+        return new DeadlineRules(order, batch);
     }
 
     private FulfilmentSettings settings() {
@@ -240,10 +315,29 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
         record Packed() implements Outcome {}
 
+        /// Only staff change the country of a paid order.
+        record CountryIsFixed() implements Outcome {}
+
+        record CountryNotServed() implements Outcome {}
+
+        /// The other order cannot take this one into its box.
+        record BoxClosed() implements Outcome {}
+
+        /// The order shares its box, and not all orders in it are marked as packed.
+        record BoxNotPacked() implements Outcome {}
+
         /// The address was changed after the payment, and the order has not been packed since.
         record AddressNotChecked() implements Outcome {}
 
+        /// Units were cancelled or refunded after the payment, and the order has not been packed
+        /// since.
+        record ContentsNotChecked() implements Outcome {}
+
         record Refunded() implements Outcome {}
+
+        /// The order replaces bottles that were refunded since, or whose payment is disputed or
+        /// lost.
+        record ReplacementNotPaidFor() implements Outcome {}
 
         record UnknownStore() implements Outcome {}
 

@@ -1,11 +1,11 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.settings.ShopSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// @param pickup whether orders can be collected in the stores
 /// @param delivery whether orders can be sent to an address
@@ -13,29 +13,60 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param stores the first one is used where no other is chosen
 /// @param deliveryCost of an order that is sent to an address, in minor units
 /// @param deliveryFreeFrom the price of the wines, before a coupon, from which delivery is free
-@ConfigurationProperties("winemall.fulfilment")
+/// @param countries that the shop sends to, in two letters (ISO 3166-1); empty for all
 public record FulfilmentSettings(
-        @DefaultValue("false") boolean pickup,
-        @DefaultValue("true") boolean delivery,
-        @DefaultValue("14d") Duration collectWithin,
-        @DefaultValue List<Store> stores,
-        @DefaultValue("0") long deliveryCost,
-        @Nullable Long deliveryFreeFrom) {
+        boolean pickup,
+        boolean delivery,
+        Duration collectWithin,
+        List<Store> stores,
+        long deliveryCost,
+        @Nullable Long deliveryFreeFrom,
+        List<String> countries) {
+
+    private static final List<String> ALL_COUNTRIES = List.of(Locale.getISOCountries());
 
     public FulfilmentSettings {
-        if (!pickup && !delivery) {
-            throw new IllegalArgumentException(
-                    "winemall.fulfilment needs pickup or delivery: orders could not reach their customers");
-        }
-        if (pickup && stores.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "winemall.fulfilment.stores has to name a store, or winemall.fulfilment.pickup be false");
-        }
-        if (deliveryCost < 0) {
-            throw new IllegalArgumentException(
-                    "winemall.fulfilment.delivery-cost must not be negative");
-        }
         stores = List.copyOf(stores);
+        countries = countries.isEmpty() ? ALL_COUNTRIES : List.copyOf(countries);
+    }
+
+    /// Of a shop that sends to all countries.
+    public FulfilmentSettings(
+            boolean pickup,
+            boolean delivery,
+            Duration collectWithin,
+            List<Store> stores,
+            long deliveryCost,
+            @Nullable Long deliveryFreeFrom) {
+        this(pickup, delivery, collectWithin, stores, deliveryCost, deliveryFreeFrom, List.of());
+    }
+
+    public static FulfilmentSettings of(ShopSettings shop) {
+        var pickup = shop.pickup();
+        var delivery = shop.delivery();
+        return new FulfilmentSettings(
+                pickup.offered(),
+                delivery.offered(),
+                pickup.collectWithin(),
+                pickup.stores().stream().map(Store::of).toList(),
+                delivery.cost(),
+                delivery.freeFrom(),
+                delivery.countries());
+    }
+
+    /// Returns these settings with the delivery cost under which the order was placed.
+    FulfilmentSettings asAgreedFor(Order order) {
+        var agreed = order.conditions();
+        return agreed == null
+                ? this
+                : new FulfilmentSettings(
+                        pickup,
+                        delivery,
+                        collectWithin,
+                        stores,
+                        agreed.deliveryCost(),
+                        agreed.deliveryFreeFrom(),
+                        countries);
     }
 
     /// Returns the delivery cost that applies unless the order's wines cost enough for free
@@ -64,6 +95,11 @@ public record FulfilmentSettings(
         return order.fulfilment() == null && !pickup;
     }
 
+    /// Returns false for a delivery to a country that the shop does not send to.
+    public boolean reaches(Fulfilment wanted) {
+        return wanted.address() == null || countries.contains(wanted.address().country());
+    }
+
     public boolean offers(Fulfilment.Type type) {
         return switch (type) {
             case PICKUP -> pickup;
@@ -71,9 +107,11 @@ public record FulfilmentSettings(
         };
     }
 
-    /// @param id null for the first store
+    /// @param id null for the first store that is not closed
     /// @return empty if there is no such store
     public Optional<Store> store(@Nullable StoreId id) {
-        return stores.stream().filter(store -> id == null || store.id().equals(id)).findFirst();
+        return stores.stream()
+                .filter(store -> id == null ? !store.closed() : store.id().equals(id))
+                .findFirst();
     }
 }

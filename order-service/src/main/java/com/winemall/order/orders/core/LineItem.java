@@ -1,36 +1,52 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Units;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A wine of an order.
 ///
-/// @param name absent until stock is reserved
+/// @param name the wine's title; absent until stock is reserved
+/// @param nameKo its Korean title; also absent in the orders of earlier versions
 /// @param unitPrice in minor units; until stock is reserved 0, or the agreed price
 /// @param quantity 0 if the line was cancelled or refunded
 /// @param shownPrice that the customer was shown before ordering, for one unit; if the unit price
 ///   is higher, the customer is told
-/// @param discount its share of the order's discount, in minor units
+/// @param discount its share of the coupon's discount, plus its goodwill, in minor units
 /// @param writtenOff units that were removed from the order and do not go back into the stock
+/// @param packSize the bottles in one unit; absent for single bottles, and until stock is reserved
+/// @param goodwill the part of the discount that staff have refunded as an amount, in minor units
 public record LineItem(
         ProductId productId,
         @Nullable String name,
+        @Nullable String nameKo,
         long unitPrice,
         int quantity,
         @Nullable Long shownPrice,
         long discount,
-        int writtenOff) {
+        int writtenOff,
+        @Nullable Integer packSize,
+        long goodwill) {
 
     /// A line without name and price.
     public static LineItem ordered(ProductId productId, int quantity, @Nullable Long shownPrice) {
-        return new LineItem(productId, null, 0, quantity, shownPrice, 0, 0);
+        return new LineItem(productId, null, null, 0, quantity, shownPrice, 0, 0, null, 0);
     }
 
     /// A line whose price does not depend on the list price.
     public static LineItem agreed(ProductId productId, int quantity, long unitPrice) {
-        return new LineItem(productId, null, unitPrice, quantity, unitPrice, 0, 0);
+        return new LineItem(productId, null, null, unitPrice, quantity, unitPrice, 0, 0, null, 0);
+    }
+
+    public Units units() {
+        return new Units(quantity);
+    }
+
+    public Bottles bottles() {
+        return units().toBottles(packSize);
     }
 
     /// Whether one unit costs more than the customer was shown.
@@ -51,10 +67,61 @@ public record LineItem(
     /// Returns the line with its name and price. Call it only after the stock is reserved, because
     /// the name is unknown until then.
     public PricedLine priced() {
-        return new PricedLine(productId, Objects.requireNonNull(name), unitPrice, quantity);
+        return new PricedLine(
+                productId, Objects.requireNonNull(name), unitPrice, quantity, nameKo, packSize);
     }
 
-    public LineItem with(int units, long share, int lost) {
-        return new LineItem(productId, name, unitPrice, units, shownPrice, share, lost);
+    /// Returns the coupon's part of the discount, in minor units.
+    long couponShare() {
+        return discount - goodwill;
+    }
+
+    /// Returns some of the units, with their parts of the coupon and of the goodwill.
+    LineItem part(int units) {
+        long ofGoodwill = Math.multiplyExact(goodwill, units) / quantity;
+        long ofCoupon = Math.multiplyExact(couponShare(), units) / quantity;
+        return with(units, ofCoupon + ofGoodwill, 0, ofGoodwill);
+    }
+
+    /// Returns a line of the same wine without units.
+    LineItem none() {
+        return with(0, 0, 0, 0);
+    }
+
+    /// Returns what is left of this line without a [#part] of it.
+    LineItem without(LineItem part) {
+        return with(
+                quantity - part.quantity,
+                discount - part.discount,
+                writtenOff,
+                goodwill - part.goodwill);
+    }
+
+    /// @param units negative if units that were written off are for sale again
+    LineItem plusWrittenOff(int units) {
+        return with(quantity, discount, writtenOff + units, goodwill);
+    }
+
+    /// @param more negative if the line loses a part of the coupon's discount
+    LineItem plusCouponShare(long more) {
+        return with(quantity, discount + more, writtenOff, goodwill);
+    }
+
+    LineItem plusGoodwill(long more) {
+        return with(quantity, discount + more, writtenOff, goodwill + more);
+    }
+
+    private LineItem with(int units, long share, int lost, long granted) {
+        return new LineItem(
+                productId,
+                name,
+                nameKo,
+                unitPrice,
+                units,
+                shownPrice,
+                share,
+                lost,
+                packSize,
+                granted);
     }
 }

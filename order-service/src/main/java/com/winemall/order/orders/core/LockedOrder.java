@@ -27,16 +27,40 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new FulfilmentRules(order, batch);
     }
 
+    public BoxRules box() {
+        return new BoxRules(order, batch);
+    }
+
     public ReductionRules reductions() {
         return new ReductionRules(order, batch);
+    }
+
+    public WithdrawalRules withdrawals() {
+        return new WithdrawalRules(order, batch);
+    }
+
+    public ReplacementRules replacements() {
+        return new ReplacementRules(order, batch);
+    }
+
+    public DeadlineRules deadlines() {
+        return new DeadlineRules(order, batch);
     }
 
     public RefundRules refunds() {
         return new RefundRules(order, batch);
     }
 
+    public RestatementRules restatements() {
+        return new RestatementRules(order, batch);
+    }
+
     public DisputeRules disputes() {
         return new DisputeRules(order, batch);
+    }
+
+    public RepairRules repairs() {
+        return new RepairRules(order, batch);
     }
 
     /// Applies an outcome of the saga. An outcome has no effect unless it is newer than the last
@@ -68,11 +92,18 @@ public record LockedOrder(Order order, OrderBatch batch) {
 
     private void completed(OrderCompleted completed) {
         order.outcomeApplied(completed.version());
-        order.price(order.bill().priced(completed), batch.now);
+        var bill = order.bill().priced(completed);
+        order.setThresholds(
+                Thresholds.ofCoupon(completed.couponMinimum())
+                        .withDelivery(
+                                bill,
+                                order.fulfilment(),
+                                batch.settings.fulfilment().asAgreedFor(order)));
+        order.price(bill, batch.now);
         // If a cancellation was requested, the order keeps the due time at which that request is
         // repeated. If each outcome postponed that time, the request might never be sent again.
         if (order.cancellation() == null) {
-            order.openForPayment(completed.paymentDueAt());
+            order.openForPayment(completed.paymentDueAt(), batch.now);
             if (order.total() == 0) {
                 payment().startFree();
             }
@@ -111,6 +142,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             order.keepWordsOf(
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
             payment().giveBack(null);
+            box().ended();
         }
         batch.undone.add(order);
     }
@@ -126,9 +158,20 @@ public record LockedOrder(Order order, OrderBatch batch) {
                     throw new IllegalStateException(
                             order.id() + " has not missed its payment deadline");
                 }
-                end(new Order.Cancellation(CancelReason.PAYMENT_TIMEOUT, null));
+                if (deadlines().skipClosedDays()) {
+                    // The order ends then, unless product-service has extended its hold.
+                    order.setDueAt(batch.askAgainAt());
+                } else {
+                    end(new Order.Cancellation(CancelReason.PAYMENT_TIMEOUT, null));
+                }
             }
-            case READY -> end(new Order.Cancellation(CancelReason.OVERDUE, null));
+            case READY -> {
+                if (deadlines().isSuspended()) {
+                    order.setDueAt(null);
+                } else if (!deadlines().skipClosedDays()) {
+                    end(new Order.Cancellation(CancelReason.OVERDUE, null));
+                }
+            }
             case PENDING, RESERVED -> repeatPlacement();
             case PAYING -> repeat(OrderEvents.authorized(order));
             case TIMEOUT, CANCELLED -> repeat(OrderEvents.ended(order, null));
@@ -159,6 +202,9 @@ public record LockedOrder(Order order, OrderBatch batch) {
         if (order.needsStaffFor(wanted)) {
             return new Cancelled.NotPossible(order, PACKED);
         }
+        if (box().prevents(wanted)) {
+            return new Cancelled.NotPossible(order, BoxRules.HAS_ADDED_ORDERS);
+        }
         if (order.status().isCancellableAtOnce()) {
             end(wanted);
             return new Cancelled.Done(order);
@@ -175,14 +221,15 @@ public record LockedOrder(Order order, OrderBatch batch) {
 
     /// Cancels an order of a deleted account, unless it is paid and can be sent. A paid order for
     /// pick-up is cancelled and refunded, because the account has no name left that staff could
-    /// compare with an identity document.
+    /// compare with an identity document. So is a paid order without an address, because its
+    /// customer can no longer give one.
     public void customerLeft() {
         var wanted = order.fulfilment();
-        boolean isToCollect =
-                wanted == null
-                        ? !batch.settings.fulfilment().delivery()
-                        : wanted.type() == Fulfilment.Type.PICKUP;
-        if (order.status() != OrderStatus.PREPARING || isToCollect) {
+        boolean canBeSent =
+                wanted != null
+                        && wanted.type() == Fulfilment.Type.DELIVERY
+                        && batch.settings.fulfilment().delivery();
+        if (order.status() != OrderStatus.PREPARING || !canBeSent) {
             cancel(new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null));
         }
     }
@@ -195,9 +242,12 @@ public record LockedOrder(Order order, OrderBatch batch) {
         }
     }
 
-    /// Deletes the address and all notes in the order of a deleted account.
+    /// Deletes the address and all notes in the order of a deleted account, also those of its
+    /// reductions and refunds.
     public void erasePersonalData() {
         order.erasePersonalData();
+        reductions().eraseWords();
+        refunds().eraseWords();
     }
 
     /// Ends the order, and starts to return its money at once. The saga then releases the stock and
@@ -206,6 +256,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         order.end(why.reason(), batch.askAgainAt(), batch.now);
         order.keepWordsOf(why);
         payment().giveBack(null);
+        box().ended();
+        withdrawals().orderEnded();
         batch.events.add(OrderEvents.ended(order, why.note()));
     }
 }

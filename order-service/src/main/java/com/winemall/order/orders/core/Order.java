@@ -1,10 +1,12 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
 import java.time.Duration;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A customer's order. Only the transaction that has locked it changes it, through [LockedOrder].
 public final class Order {
+
+    private static final int LOST_VERSIONS_MAX = 1_000;
 
     private final Placement placement;
     private final OrderState state;
@@ -70,6 +74,33 @@ public final class Order {
         return pending(placement, List.of(line), Checkout.NONE, times);
     }
 
+    /// Creates an order that sends units of another one again, at no charge.
+    static Order replacing(
+            Order first,
+            OrderId id,
+            List<OrderLine> units,
+            Staff by,
+            OrderTimes times,
+            Instant now) {
+        var lines =
+                units.stream()
+                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), 0))
+                        .toList();
+        var pickup = first.pickup();
+        var order =
+                placed(
+                        id,
+                        first.customerId(),
+                        lines,
+                        WhenOutOfStock.CANCEL,
+                        new Checkout(null, null, null, by),
+                        pickup == null ? first.fulfilment() : Fulfilment.pickup(pickup.storeId()),
+                        times,
+                        now);
+        order.state.replaces = first.id();
+        return order;
+    }
+
     private static Order pending(
             Placement placement, List<LineItem> lines, Checkout checkout, OrderTimes times) {
         var state =
@@ -77,6 +108,11 @@ public final class Order {
                         checkout, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, placement.at);
         state.dueAt = placement.at.plus(times.outcomeTimeout());
         return new Order(placement, state);
+    }
+
+    /// Is called once, when the order is placed.
+    void agree(Conditions conditions) {
+        state.conditions = conditions;
     }
 
     // The saga's outcomes.
@@ -106,7 +142,8 @@ public final class Order {
     }
 
     /// Is called after [#price], which has already raised the version for this change.
-    void openForPayment(Instant deadline) {
+    void openForPayment(Instant deadline, Instant now) {
+        state.deadlineCountsFrom = now;
         state.status = OrderStatus.NOTPAYED;
         state.paymentDueAt = deadline;
         state.dueAt = deadline;
@@ -177,22 +214,46 @@ public final class Order {
         nextVersion(now);
     }
 
+    /// The time of the last change stays, because the audit skips an order that has just changed.
+    void setInDoubt(boolean inDoubt) {
+        state.inDoubt = inDoubt;
+        nextVersion(state.updatedAt);
+    }
+
+    /// Raises the version above all that a lost transaction may have published.
+    void skipLostVersions(Instant now) {
+        state.version += LOST_VERSIONS_MAX;
+        nextVersion(now);
+    }
+
     void setBill(Bill next, Instant now) {
         state.bill = next;
         nextVersion(now);
     }
 
+    /// Does not raise the version, because the caller also changes the bill, which raises it.
+    void setThresholds(Thresholds next) {
+        state.thresholds = next;
+    }
+
+    /// The customer does not see this time, so the order's version stays.
+    void countDeadlineFrom(Instant time) {
+        state.deadlineCountsFrom = time;
+        changed = true;
+    }
+
     // Delivery and pick-up.
 
+    void setBox(OrderId first, Instant now) {
+        state.boxId = first;
+        nextVersion(now);
+    }
+
+    /// An order that was added to a box leaves it.
     void choose(Fulfilment wanted, long deliveryCost, Instant now) {
+        state.boxId = null;
         state.fulfilment = wanted;
-        setBill(
-                new Bill(
-                        state.bill.lines(),
-                        state.bill.subtotal(),
-                        state.bill.discount(),
-                        deliveryCost),
-                now);
+        setBill(state.bill.withDeliveryCost(deliveryCost), now);
     }
 
     void changeAddress(Fulfilment wanted, Instant now) {
@@ -207,23 +268,57 @@ public final class Order {
         nextVersion(now);
     }
 
+    /// Notes that a slip or a box from before now has too many units. That also holds for an order
+    /// on its way, in case its shipment is withdrawn. Does not raise the version, because the
+    /// caller also changes the bill.
+    void markContentsChanged(Instant now) {
+        if (state.status.isInShop() || state.status == OrderStatus.SHIPPING) {
+            state.contentsChangedAt = now;
+        }
+        if (state.status.isInShop()) {
+            state.packedAt = null;
+        }
+    }
+
+    void markContentsChecked(Instant now) {
+        state.contentsChangedAt = null;
+        nextVersion(now);
+    }
+
     /// Does not raise the version, because the caller also changes the bill, which raises it.
     void markRefunded() {
         state.refunded = true;
     }
 
     void ship(Shipment by, Instant now) {
+        withdrawNumbersExcept(by.trackingNumbers());
         state.shipment = by;
         move(OrderStatus.SHIPPING, null, now);
     }
 
     void withdrawShipment(Instant now) {
-        var numbers = Objects.requireNonNull(state.shipment).trackingNumbers();
+        withdrawNumbersExcept(List.of());
+        state.shipment = null;
+        state.packedAt = state.contentsChangedAt == null ? state.packedAt : null;
+        move(OrderStatus.PREPARING, null, now);
+    }
+
+    private void withdrawNumbersExcept(List<String> kept) {
+        var present = state.shipment == null ? List.<String>of() : state.shipment.trackingNumbers();
         state.withdrawnNumbers =
-                Stream.concat(state.withdrawnNumbers.stream(), numbers.stream())
+                Stream.concat(state.withdrawnNumbers.stream(), present.stream())
+                        .filter(it -> !kept.contains(it))
                         .distinct()
                         .toList();
-        state.shipment = null;
+    }
+
+    void withdrawDelivery(Instant now) {
+        state.receivedAt = null;
+        move(OrderStatus.SHIPPING, null, now);
+    }
+
+    void withdrawReadiness(Instant now) {
+        state.pickup = null;
         move(OrderStatus.PREPARING, null, now);
     }
 
@@ -337,8 +432,18 @@ public final class Order {
                 : new Cancellation(CancelReason.OPERATOR, note, message);
     }
 
+    public Bottles bottles() {
+        return Bottles.sum(lines(), LineItem::bottles);
+    }
+
+    /// Returns the units of all lines, in which a case counts once.
     public int units() {
         return lines().stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
+    }
+
+    /// Returns whether units were taken out of the order that are not for sale again.
+    public boolean hasWrittenOff() {
+        return lines().stream().anyMatch(line -> line.writtenOff() > 0);
     }
 
     /// Returns the lines without those that were cancelled or refunded completely.
@@ -368,6 +473,10 @@ public final class Order {
 
     public Checkout checkout() {
         return state.checkout;
+    }
+
+    public @Nullable Conditions conditions() {
+        return state.conditions;
     }
 
     public Instant placedAt() {
@@ -438,7 +547,43 @@ public final class Order {
         return state.shipment;
     }
 
-    /// The tracking numbers of all shipments that were withdrawn.
+    boolean goesToCountryOf(Fulfilment other) {
+        var own = state.fulfilment == null ? null : state.fulfilment.address();
+        return own != null
+                && other.address() != null
+                && own.country().equals(other.address().country());
+    }
+
+    /// Returns the order with which this order's box began, or null if it travels alone.
+    public @Nullable OrderId boxId() {
+        return state.boxId;
+    }
+
+    /// Returns whether the other order is in the same parcel as this one, or is to go into it. An
+    /// order that is on hold stays out, unless it is packed already.
+    public boolean travelsWith(Order other) {
+        return state.boxId != null
+                && state.boxId.equals(other.boxId())
+                && state.status == other.status()
+                && Objects.equals(state.fulfilment, other.fulfilment())
+                && Objects.equals(state.shipment, other.shipment())
+                && !isLeftOutOfBox()
+                && !other.isLeftOutOfBox();
+    }
+
+    private boolean isLeftOutOfBox() {
+        return state.status == OrderStatus.PREPARING
+                && state.hold != null
+                && state.packedAt == null;
+    }
+
+    /// Returns whether the order was added to the box of another one, and therefore has no delivery
+    /// cost.
+    public boolean isAddedToBox() {
+        return state.boxId != null && !state.boxId.equals(id());
+    }
+
+    /// The tracking numbers that were withdrawn, or replaced by a correction.
     public List<String> withdrawnNumbers() {
         return state.withdrawnNumbers;
     }
@@ -452,7 +597,20 @@ public final class Order {
     }
 
     public @Nullable FulfilmentHold hold() {
+        return state.hold == null && state.inDoubt && state.status.isPaid()
+                ? FulfilmentHold.IN_DOUBT
+                : state.hold;
+    }
+
+    /// Returns the hold that the order has apart from any doubt.
+    public @Nullable FulfilmentHold storedHold() {
         return state.hold;
+    }
+
+    /// Returns whether neither bottles nor money may leave the shop for this order, because its
+    /// records may be wrong.
+    public boolean isInDoubt() {
+        return state.inDoubt;
     }
 
     public @Nullable Instant addressChangedAt() {
@@ -461,6 +619,22 @@ public final class Order {
 
     public @Nullable Instant packedAt() {
         return state.packedAt;
+    }
+
+    public @Nullable Instant contentsChangedAt() {
+        return state.contentsChangedAt;
+    }
+
+    public Thresholds thresholds() {
+        return state.thresholds;
+    }
+
+    public @Nullable Instant deadlineCountsFrom() {
+        return state.deadlineCountsFrom;
+    }
+
+    public @Nullable OrderId replaces() {
+        return state.replaces;
     }
 
     /// The part of an order that never changes.

@@ -26,17 +26,25 @@ public final class OrderBatch {
     final Rows<Reduction> reductions;
     final Rows<Refund> refunds;
     final Rows<OrderDispute> disputes;
+    final Rows<Withdrawal> withdrawals;
+
+    // These two read orders that are not locked, and that no rule may change.
+    final Source<Order> replacements;
+    final Source<Order> otherOrders;
+
     final List<OrderEvent> events = new ArrayList<>();
     final List<ExtendHold> commands = new ArrayList<>();
     final Map<OrderId, Payment> paymentCalls = new LinkedHashMap<>();
     final List<Refund> refundCalls = new ArrayList<>();
     final List<Order> paid = new ArrayList<>();
     final List<Order> undone = new ArrayList<>();
+    private final Supplier<ClosedDays> closedDays;
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
+    private final Source<Order> boxes;
     private final List<Order> placed = new ArrayList<>();
 
     /// @param now the time of all changes, read after the orders were locked
-    /// @param ids for new reductions
+    /// @param ids for new reductions, withdrawals and replacements
     /// @param locked by the caller
     public OrderBatch(
             Instant now,
@@ -47,6 +55,7 @@ public final class OrderBatch {
         this.now = now;
         this.settings = settings;
         this.ids = ids;
+        this.boxes = sources.boxes;
         locked.forEach(order -> orders.put(order.id(), order));
         var all = orders.keySet();
         payments = new Rows<>(() -> sources.payments.of(all), Payment::orderId, Payment::orderId);
@@ -61,9 +70,15 @@ public final class OrderBatch {
         disputes =
                 new Rows<>(
                         () -> sources.disputes.of(all), OrderDispute::orderId, OrderDispute::key);
+        withdrawals =
+                new Rows<>(() -> sources.withdrawals.of(all), Withdrawal::orderId, Withdrawal::id);
+        replacements = sources.replacements;
+        otherOrders = sources.orders;
+        closedDays = sources.closedDays;
     }
 
     public void place(Order order) {
+        order.agree(settings.conditions());
         orders.put(order.id(), order);
         placed.add(order);
         events.add(OrderEvents.placed(order, settings));
@@ -78,6 +93,19 @@ public final class OrderBatch {
         return find(id).orElseThrow(() -> new IllegalStateException("no order " + id));
     }
 
+    /// Returns the other orders in this order's box. They are locked now, and are part of the batch
+    /// from now on.
+    List<Order> othersInBoxOf(Order order) {
+        var box = order.boxId();
+        if (box == null) {
+            return List.of();
+        }
+        boxes.of(Set.of(box)).forEach(it -> orders.putIfAbsent(it.id(), it));
+        return orders.values().stream()
+                .filter(it -> box.equals(it.boxId()) && !it.id().equals(order.id()))
+                .toList();
+    }
+
     public List<LockedOrder> all() {
         return orders.values().stream().map(order -> new LockedOrder(order, this)).toList();
     }
@@ -86,6 +114,10 @@ public final class OrderBatch {
     /// answered by then.
     Instant askAgainAt() {
         return now.plus(settings.times().outcomeTimeout());
+    }
+
+    ClosedDays closedDays() {
+        return closedDays.get();
     }
 
     public List<Order> placedOrders() {
@@ -119,6 +151,10 @@ public final class OrderBatch {
 
     public List<OrderDispute> changedDisputes() {
         return disputes.changed();
+    }
+
+    public List<Withdrawal> changedWithdrawals() {
+        return withdrawals.changed();
     }
 
     /// Returns the events that the caller adds to the outbox.
@@ -160,10 +196,18 @@ public final class OrderBatch {
         Collection<T> of(Set<OrderId> orders);
     }
 
+    /// @param boxes locks the orders in the boxes that these orders began
+    /// @param replacements the orders that replace bottles of the given ones
+    /// @param orders the given orders themselves, without a lock
     public record Sources(
             Source<Payment> payments,
             Source<PaymentExtension> extensions,
             Source<Reduction> reductions,
             Source<Refund> refunds,
-            Source<OrderDispute> disputes) {}
+            Source<OrderDispute> disputes,
+            Source<Withdrawal> withdrawals,
+            Source<Order> boxes,
+            Source<Order> replacements,
+            Source<Order> orders,
+            Supplier<ClosedDays> closedDays) {}
 }

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -14,6 +15,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +25,17 @@ final class OrderEvents {
     private OrderEvents() {}
 
     static OrderEvent placed(Order order, OrderSettings settings) {
-        var times = settings.times();
+        var times = settings.timesToPay();
         var reservationWindow =
                 Objects.requireNonNullElse(order.reservationWindow(), times.reservationWindow());
-        var deliveryCost = settings.fulfilment().deliveryCostOf(order.fulfilment());
+        var fulfilment = settings.fulfilment().asAgreedFor(order);
+        boolean isFree = order.replaces() != null;
+        var deliveryCost = isFree ? null : fulfilment.deliveryCostOf(order.fulfilment());
         return new OrderPlaced(
                 order.id(),
                 1,
                 order.customerId(),
-                order.lines().stream().map(OrderEvents::line).toList(),
+                order.lines().stream().map(line -> line(line, isFree)).toList(),
                 order.checkout().couponCode(),
                 order.whenOutOfStock(),
                 order.eventId(),
@@ -40,15 +44,15 @@ final class OrderEvents {
                 order.waitUntil(),
                 order.placedAt(),
                 deliveryCost,
-                deliveryCost == null ? null : settings.fulfilment().deliveryFreeFrom(),
-                settings.zone().getId());
+                deliveryCost == null ? null : fulfilment.deliveryFreeFrom(),
+                settings.law().zone().getId());
     }
 
-    private static OrderLine line(LineItem line) {
+    private static OrderLine line(LineItem line, boolean isFree) {
         return new OrderLine(
                 line.productId(),
                 line.quantity(),
-                line.unitPrice() == 0 ? null : Long.valueOf(line.unitPrice()));
+                line.unitPrice() == 0 && !isFree ? null : Long.valueOf(line.unitPrice()));
     }
 
     /// Asks the saga to undo an order that has ended.
@@ -90,7 +94,7 @@ final class OrderEvents {
         return address == null ? null : (address.lines() + " " + address.postalCode()).strip();
     }
 
-    static OrderEvent paid(Order order, FulfilmentSettings fulfilment) {
+    static OrderPaid paid(Order order, FulfilmentSettings fulfilment) {
         var wanted = order.fulfilment();
         var store =
                 wanted == null || wanted.storeId() == null
@@ -98,13 +102,14 @@ final class OrderEvents {
                         : fulfilment.store(wanted.storeId()).orElse(null);
         var purchase =
                 new Purchase(
-                        order.linesLeft().stream().map(LineItem::priced).toList(),
+                        priced(order.linesLeft()),
                         order.bill().discount(),
                         store == null ? null : store.name(),
                         store == null ? null : store.address(),
                         wanted != null && wanted.type() == Fulfilment.Type.DELIVERY,
                         order.checkout().termsVersion(),
-                        deliveryAddress(order));
+                        deliveryAddress(order),
+                        order.replaces());
         return new OrderPaid(
                 order.id(),
                 order.version(),
@@ -119,29 +124,59 @@ final class OrderEvents {
     static OrderEvent reduced(Order order, Reduction reduction) {
         var left =
                 order.lines().stream()
-                        .map(it -> new ReducedLine(it.productId(), it.quantity(), it.writtenOff()))
+                        .map(it ->
+                                new ReducedLine(
+                                        it.productId(),
+                                        it.quantity(),
+                                        it.writtenOff(),
+                                        it.packSize()))
                         .toList();
         return new OrderReduced(
                 order.id(),
                 reduction.orderVersion(),
                 order.customerId(),
-                reduction.removed().stream().map(LineItem::priced).toList(),
+                priced(reduction.removed()),
                 left,
                 order.total(),
-                order.updatedAt());
+                order.updatedAt(),
+                ifPositive(reduction.repriced()),
+                order.thresholds().couponLapsed() ? true : null);
     }
 
+    /// @param reduction that the refund is for; null for the refund of an order that has ended
     static OrderEvent refunded(
-            Order order, Refund refund, @Nullable String message, boolean inFull) {
+            Order order,
+            long version,
+            Refund refund,
+            @Nullable Reduction reduction,
+            boolean inFull) {
+        boolean isEnded = order.status().isEnded();
+        var ofOrder = isEnded ? order.linesLeft() : List.<LineItem>of();
         return new OrderRefunded(
                 order.id(),
-                order.version(),
+                version,
                 order.customerId(),
                 refund.amount(),
-                order.updatedAt(),
+                refund.since(),
                 refund.settlement(),
-                message,
-                inFull ? true : null);
+                reduction == null ? null : reduction.message(),
+                inFull ? true : null,
+                priced(reduction == null ? ofOrder : reduction.removed()),
+                isEnded ? List.of() : priced(order.linesLeft()),
+                reduction == null ? null : ifPositive(reduction.repriced()),
+                reduction == null ? null : ifPositive(reduction.retained()));
+    }
+
+    private static @Nullable Long ifPositive(long amount) {
+        return amount > 0 ? amount : null;
+    }
+
+    /// An order that was lost before it got its prices can still have a refund.
+    private static List<PricedLine> priced(List<LineItem> lines) {
+        return lines.stream()
+                .filter(line -> line.quantity() > 0 && line.name() != null)
+                .map(LineItem::priced)
+                .toList();
     }
 
     /// @param wasConfirmed whether the customer had already been told that the refund was made
@@ -165,6 +200,11 @@ final class OrderEvents {
                 order.updatedAt());
     }
 
+    static OrderEvent chargedBack(Order order, Dispute dispute, boolean inFull) {
+        return new OrderEvent.PaymentChargedBack(
+                order.id(), order.version(), dispute.amount(), inFull, order.updatedAt());
+    }
+
     static OrderEvent addressChanged(Order order, boolean byStaff) {
         return new OrderEvent.AddressChanged(
                 order.id(),
@@ -185,10 +225,12 @@ final class OrderEvents {
                 shipment.trackingNumber(),
                 order.updatedAt(),
                 corrected ? true : null,
-                shipment.parcels());
+                shipment.parcels(),
+                priced(order.linesLeft()));
     }
 
-    static OrderEvent ready(Order order, Store store) {
+    /// @param extended whether the order was ready before, with an earlier deadline
+    static OrderEvent ready(Order order, Store store, boolean extended) {
         var pickup = Objects.requireNonNull(order.pickup());
         return new OrderReady(
                 order.id(),
@@ -199,6 +241,7 @@ final class OrderEvents {
                 store.address(),
                 store.hours(),
                 pickup.collectBy(),
-                order.updatedAt());
+                order.updatedAt(),
+                extended ? true : null);
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderId;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ public final class OrderState {
 
     public Instant updatedAt;
     public @Nullable CancelReason reason;
+
+    /// This is null before the order is placed, and for the orders of earlier versions.
+    public @Nullable Conditions conditions;
 
     /// The position in the queue for stock, from 1.
     public @Nullable Integer position;
@@ -42,7 +46,10 @@ public final class OrderState {
 
     public Order.@Nullable Shipment shipment;
 
-    /// The tracking numbers of all shipments that were withdrawn.
+    /// The order with which the box began; null unless orders travel together. See [BoxRules].
+    public @Nullable OrderId boxId;
+
+    /// The tracking numbers that were withdrawn, or replaced by a correction.
     public List<String> withdrawnNumbers = List.of();
 
     /// This is null until the order has been made ready in a store.
@@ -54,6 +61,9 @@ public final class OrderState {
     /// This is null unless the order is on hold.
     public @Nullable FulfilmentHold hold;
 
+    /// See [FulfilmentHold#IN_DOUBT], which is never stored in [#hold].
+    public boolean inDoubt;
+
     /// This is null if the order still has the address with which it was paid.
     public @Nullable Instant addressChangedAt;
 
@@ -62,6 +72,18 @@ public final class OrderState {
 
     /// Whether all money was refunded after the order had left the shop.
     public boolean refunded;
+
+    public Thresholds thresholds = Thresholds.NONE;
+
+    /// When units were last taken out of the paid order. This is null again once staff have
+    /// compared the box with the order.
+    public @Nullable Instant contentsChangedAt;
+
+    /// Closed days from this time on have yet to be added to the deadline to pay or to collect.
+    public @Nullable Instant deadlineCountsFrom;
+
+    /// The order whose bottles this one replaces at no charge.
+    public @Nullable OrderId replaces;
 
     public OrderState(
             Order.Checkout checkout,

@@ -47,9 +47,19 @@ public enum OrderStatus {
         return this == NOTPAYED || this == PREPARING || this == READY;
     }
 
+    /// Whether the order is paid, and the shop still has the wine.
+    public boolean isInShop() {
+        return this == PREPARING || this == READY;
+    }
+
     /// Whether the carrier or the customer has the wine.
     public boolean hasLeft() {
         return this == SHIPPING || this == DELIVERED || this == COLLECTED;
+    }
+
+    /// Whether the order is paid and has not ended.
+    public boolean isPaid() {
+        return isInShop() || hasLeft();
     }
 
     public boolean isEnded() {

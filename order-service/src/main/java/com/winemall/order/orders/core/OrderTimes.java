@@ -4,9 +4,6 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param paymentWindow how long an accepted order can be paid
-/// @param reservationWindow how long an order can be paid if the customer may be away: the order
-///   was queued, grants a wish, or was placed by staff
 /// @param waitMax how long an order is queued at most
 /// @param outcomeTimeout how long an order waits for the saga's answer before its event is sent
 ///   again
@@ -14,8 +11,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param paymentTimeout how long a cancellation waits for a payment under way
 @ConfigurationProperties("winemall.orders")
 public record OrderTimes(
-        @DefaultValue("5m") Duration paymentWindow,
-        @DefaultValue("24h") Duration reservationWindow,
         @DefaultValue("7d") Duration waitMax,
         @DefaultValue("30s") Duration outcomeTimeout,
         @DefaultValue("10m") Duration queueTimeout,

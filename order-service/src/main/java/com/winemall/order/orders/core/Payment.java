@@ -135,6 +135,25 @@ public record Payment(
         return moved(PaymentStatus.RETURNING, capturedAt, now.plus(LEASE), reason, reference, now);
     }
 
+    /// Adds the provider's id of the payment, if it is missing.
+    Payment knownAs(@Nullable String providerReference) {
+        return new Payment(
+                orderId,
+                amount,
+                status,
+                attempt,
+                token,
+                authorizeUntil,
+                capturedAt,
+                dueAt,
+                failures,
+                lastError,
+                updatedAt,
+                refunded,
+                reference == null ? providerReference : reference,
+                test);
+    }
+
     /// Records a partial refund, after which the order goes on.
     Payment partlyRefunded(long part, Instant now) {
         return new Payment(

@@ -19,9 +19,12 @@ public record PaymentExtension(
     /// Returns the next request. If this one has no reply yet, it is repeated with the same number,
     /// so that a late reply to it still counts.
     PaymentExtension next(Instant dueAt) {
-        return status == Status.REQUESTED
-                ? this
-                : new PaymentExtension(orderId, number + 1, granted, Status.REQUESTED, dueAt);
+        return status == Status.REQUESTED ? this : replacedBy(dueAt);
+    }
+
+    /// Returns the next request, whether or not this one has a reply.
+    PaymentExtension replacedBy(Instant dueAt) {
+        return new PaymentExtension(orderId, number + 1, granted, Status.REQUESTED, dueAt);
     }
 
     CommandId commandId() {

@@ -17,6 +17,18 @@ import org.jspecify.annotations.Nullable;
 /// otherwise.
 public interface PaymentProvider {
 
+    /// Returns false in a shop that has no payment provider yet. No payment may begin there.
+    default boolean isSetUp() {
+        return true;
+    }
+
+    /// Returns false if it is known that the provider cannot charge amounts of this currency.
+    ///
+    /// @param currency its ISO 4217 code
+    default boolean canCharge(String currency) {
+        return true;
+    }
+
     /// Begins a payment. No money moves until [#authorize].
     ///
     /// @param returnTo where the browser comes back to, with the token for [#authorize] as
@@ -70,8 +82,24 @@ public interface PaymentProvider {
     record LedgerPage(List<LedgerEntry> entries, @Nullable String next) {}
 
     /// @param refunded of a captured amount
+    /// @param reference the provider's own id of the payment, if [#find] cannot do without it
     record LedgerEntry(
-            OrderId orderId, Money money, long amount, long refunded, PaymentMode mode) {}
+            OrderId orderId,
+            Money money,
+            long amount,
+            long refunded,
+            PaymentMode mode,
+            @Nullable String reference) {
+
+        public LedgerEntry(
+                OrderId orderId, Money money, long amount, long refunded, PaymentMode mode) {
+            this(orderId, money, amount, refunded, mode, null);
+        }
+
+        public LedgerEntry withReference(@Nullable String known) {
+            return new LedgerEntry(orderId, money, amount, refunded, mode, known);
+        }
+    }
 
     /// @param name kept with the refund at the provider; a repeated call has the same one
     /// @param left the amount that was not refunded before this refund; some providers refuse the
@@ -162,6 +190,9 @@ public interface PaymentProvider {
     /// The bank may take the money back, so a refund could pay the customer twice.
     record Disputed() implements RefundAnswer {}
 
+    /// The provider was not asked, because the order is in doubt.
+    record InDoubt() implements RefundAnswer {}
+
     /// The bank has taken the money back.
     record ChargedBack() implements RefundAnswer {}
 
@@ -206,6 +237,11 @@ public interface PaymentProvider {
             }
             return Optional.of(
                     isOurs ? new Charged(reference) : new Rejected("another amount was paid"));
+        }
+
+        /// Returns the amount that is reserved, or taken and not refunded.
+        public long atProvider() {
+            return money == Money.AUTHORIZED || money == Money.CAPTURED ? amount - refunded : 0;
         }
 
         public LedgerEntry entry(OrderId order) {
@@ -284,8 +320,20 @@ public interface PaymentProvider {
 
         private static final long serialVersionUID = 1;
 
+        private final boolean isKeyRefused;
+
         public LedgerUnavailable(String reason) {
+            this(reason, false);
+        }
+
+        public LedgerUnavailable(String reason, boolean isKeyRefused) {
             super(reason);
+            this.isKeyRefused = isKeyRefused;
+        }
+
+        /// Returns true if the provider has answered, but does not accept the shop's key.
+        public boolean isKeyRefused() {
+            return isKeyRefused;
         }
     }
 }

@@ -195,6 +195,27 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
+    /// Makes an order paid whose money the provider has taken in a transaction that was lost.
+    void capturedUnnoticed(Intent intent) {
+        var payment =
+                order.status() == OrderStatus.NOTPAYED
+                        ? attempt(PaymentToken.NONE)
+                        : Objects.requireNonNull(batch.payments.find(order));
+        captured(payment.knownAs(intent.reference()));
+    }
+
+    /// Starts to return money of an ended order that only the provider has a record of.
+    void giveBackUnnoticed(Intent intent) {
+        var payment = batch.payments.find(order);
+        if (payment == null) {
+            call(
+                    Payment.unasked(order.id(), intent.amount(), batch.settings.mode(), batch.now)
+                            .knownAs(intent.reference()));
+        } else if (payment.capturedAt() == null) {
+            call(payment.knownAs(intent.reference()).returning(null, batch.now));
+        }
+    }
+
     private void call(Payment leased) {
         batch.paymentCalls.put(order.id(), batch.payments.put(leased));
     }

@@ -27,13 +27,18 @@ public record PaymentSettings(
     /// if a coupon covers the whole price of the wines.
     ///
     /// @throws InvalidSetting if it is too little to be charged
-    void requireChargeable(long deliveryCost) {
-        if (deliveryCost > 0 && deliveryCost < chargeMin) {
+    public void requireChargeable(long deliveryCost) {
+        if (!canCharge(deliveryCost)) {
             throw new InvalidSetting(
                     "winemall.fulfilment.delivery-cost",
                     "is less than can be charged",
                     "Set at least winemall.payments.charge-min, or 0");
         }
+    }
+
+    /// Returns whether the amount is either nothing or enough for the provider.
+    public boolean canCharge(long amount) {
+        return amount == 0 || amount >= chargeMin;
     }
 
     public Duration retryDelay(int failures) {

@@ -40,6 +40,10 @@ public record Pickup(
                 : new Pickup(storeId, code, collectBy, 0, now.plus(PAUSE), null);
     }
 
+    Pickup until(Instant later) {
+        return new Pickup(storeId, code, later, wrongCodes, pausedUntil, null);
+    }
+
     Pickup collected(Collection by) {
         return new Pickup(storeId, code, collectBy, 0, null, by);
     }

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,15 +12,39 @@ import org.jspecify.annotations.Nullable;
 /// @param reason for colleagues
 /// @param message for the customer
 /// @param restock whether the units are sold again
+/// @param amountFor whose price is lowered by the part of the amount that is not for the lines
+/// @param besideWithdrawals true if the lines are other units than those that the customer is
+///   giving back
 public record ReduceOrder(
         List<OrderLine> lines,
         @Nullable Long amount,
         String reason,
         @Nullable String message,
-        boolean restock) {
+        boolean restock,
+        AmountFor amountFor,
+        boolean besideWithdrawals) {
 
     public ReduceOrder {
         lines = List.copyOf(lines);
+    }
+
+    /// Creates a refund that names no wine for its amount, and includes units that are given back.
+    public ReduceOrder(
+            List<OrderLine> lines,
+            @Nullable Long amount,
+            String reason,
+            @Nullable String message,
+            boolean restock) {
+        this(lines, amount, reason, message, restock, new AmountFor.WholeOrder(), false);
+    }
+
+    public sealed interface AmountFor {
+
+        record WholeOrder() implements AmountFor {}
+
+        record Wine(ProductId productId) implements AmountFor {}
+
+        record Delivery() implements AmountFor {}
     }
 
     public sealed interface Outcome {

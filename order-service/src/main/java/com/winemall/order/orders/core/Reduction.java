@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id also the id of its refund
 /// @param orderVersion the order's version after the reduction
-/// @param removed units with their price and their share of the discount
+/// @param removed units with their price and their share of the discount. A line without units
+///   stands for units that were written off before, and are for sale again
 /// @param amount to be refunded, in minor units; 0 if the order was not paid yet
 /// @param retained what the removed units and their delivery had cost and is not refunded, in minor
 ///   units
+/// @param repriced by how much the rest became dearer, in minor units; see [Repricing]
 /// @param reason only staff read it
 /// @param message what staff wrote for the customer
 /// @param stockSettledAt when product-service had taken the removed units back
@@ -24,6 +26,7 @@ public record Reduction(
         List<LineItem> removed,
         long amount,
         long retained,
+        long repriced,
         @Nullable String reason,
         @Nullable String message,
         Instant requestedAt,
@@ -39,6 +42,22 @@ public record Reduction(
     }
 
     Reduction with(@Nullable Instant settledAt, @Nullable Instant due) {
+        return with(reason, message, settledAt, due);
+    }
+
+    boolean hasWords() {
+        return reason != null || message != null;
+    }
+
+    Reduction withoutWords() {
+        return with(null, null, stockSettledAt, dueAt);
+    }
+
+    private Reduction with(
+            @Nullable String why,
+            @Nullable String words,
+            @Nullable Instant settledAt,
+            @Nullable Instant due) {
         return new Reduction(
                 id,
                 orderId,
@@ -46,8 +65,9 @@ public record Reduction(
                 removed,
                 amount,
                 retained,
-                reason,
-                message,
+                repriced,
+                why,
+                words,
                 requestedAt,
                 settledAt,
                 due);

@@ -5,6 +5,7 @@ import com.winemall.order.orders.core.PaymentProvider.ChargedBack;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.PaymentProvider.Disputed;
+import com.winemall.order.orders.core.PaymentProvider.InDoubt;
 import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
@@ -16,6 +17,7 @@ import com.winemall.order.orders.core.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,11 +75,7 @@ public record Refund(
     /// @param disputes of the payment, with what staff have recorded about them
     /// @return empty if the refund still has to be requested from the provider
     Optional<RefundAnswer> answerIn(Intent intent, List<Dispute> disputes) {
-        var made =
-                IntStream.rangeClosed(1, attempt)
-                        .mapToObj(it -> intent.refunds().get(name(it)))
-                        .filter(it -> it != null && !(it instanceof RefundFailed))
-                        .findFirst();
+        var made = madeIn(intent);
         var failure = Optional.ofNullable(intent.refunds().get(name(attempt)));
         if (made.isPresent()) {
             return made;
@@ -122,6 +120,31 @@ public record Refund(
         };
     }
 
+    /// Returns whether this partial refund may repeat one that the shop has lost the record of, or
+    /// that staff have made in the provider's dashboard: the provider has refunded more than the
+    /// shop's refunds explain. A further attempt is the decision of staff that it is another one.
+    ///
+    /// @param ofOrder all refunds of the order
+    boolean mayBePaidAlready(Intent intent, Collection<Refund> ofOrder) {
+        long explained =
+                ofOrder.stream()
+                        .filter(it -> it.isAccountedFor(intent))
+                        .mapToLong(Refund::amount)
+                        .sum();
+        return attempt == 1 && !id.equals(orderId.value()) && intent.refunded() > explained;
+    }
+
+    private boolean isAccountedFor(Intent intent) {
+        return state.isPaid() || madeIn(intent).isPresent();
+    }
+
+    private Optional<RefundAnswer> madeIn(Intent intent) {
+        return IntStream.rangeClosed(1, attempt)
+                .mapToObj(it -> intent.refunds().get(name(it)))
+                .filter(it -> it != null && !(it instanceof RefundFailed))
+                .findFirst();
+    }
+
     /// Creates the request to the provider. It asks for no more than the payment has left, because
     /// staff may have refunded a part in the provider's dashboard.
     RefundRequest request(Intent intent) {
@@ -141,7 +164,7 @@ public record Refund(
         return switch (answer) {
             case Refunded _ -> refunded(now);
             case RefundPending _ -> waiting(RefundState.ACCEPTED, null, settings, now);
-            case Disputed _ -> waiting(RefundState.HELD, null, settings, now);
+            case Disputed _, InDoubt _ -> waiting(RefundState.HELD, null, settings, now);
             case ChargedBack _ -> moved(RefundState.CHARGED_BACK, null, now, null);
             case RefundFailed(var reason) -> moved(RefundState.FAILED, reason, now, null);
             case RefundRefused(var reason) ->
@@ -201,6 +224,11 @@ public record Refund(
                 requestedAt,
                 now,
                 null);
+    }
+
+    /// Returns a settled refund whose settlement is empty.
+    Refund withoutWords() {
+        return settled("", Objects.requireNonNull(settledBy), since);
     }
 
     private Refund nextAttempt(@Nullable String reason, Instant now, Instant due) {

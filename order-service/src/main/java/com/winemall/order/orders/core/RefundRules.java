@@ -48,6 +48,14 @@ public record RefundRules(Order order, OrderBatch batch) {
                 .map(it -> change(it, it.settled(words, by, batch.now)));
     }
 
+    /// Deletes the words with which staff described how they paid a refund, because these often
+    /// name a bank account.
+    void eraseWords() {
+        batch.refunds.of(order).stream()
+                .filter(it -> it.state() == RefundState.SETTLED)
+                .forEach(it -> batch.refunds.put(it.withoutWords()));
+    }
+
     private Optional<Refund> find(UUID id) {
         return batch.refunds.of(order).stream().filter(it -> it.id().equals(id)).findFirst();
     }
@@ -63,7 +71,11 @@ public record RefundRules(Order order, OrderBatch batch) {
                 case REFUNDED, SETTLED ->
                         batch.events.add(
                                 OrderEvents.refunded(
-                                        order, after, messageOf(after), isNothingKept()));
+                                        order,
+                                        order.version(),
+                                        after,
+                                        reductionOf(after),
+                                        isNothingKept()));
                 case FAILED ->
                         batch.events.add(
                                 OrderEvents.refundFailed(
@@ -75,16 +87,15 @@ public record RefundRules(Order order, OrderBatch batch) {
         return batch.refunds.put(after);
     }
 
-    private boolean isNothingKept() {
+    boolean isNothingKept() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         return payment.status() == PaymentStatus.RETURNED || payment.rest() == 0;
     }
 
-    private @Nullable String messageOf(Refund refund) {
+    @Nullable Reduction reductionOf(Refund refund) {
         return batch.reductions.of(order).stream()
                 .filter(it -> it.id().value().equals(refund.id()))
                 .findFirst()
-                .map(Reduction::message)
                 .orElse(null);
     }
 }

@@ -7,7 +7,8 @@ public enum RefundState {
     REQUESTED,
     /// The provider has accepted it, and the money is on its way.
     ACCEPTED,
-    /// The refund waits until a dispute of the payment is decided.
+    /// The refund waits until a dispute of the payment is decided, or until its order is no longer
+    /// in doubt.
     HELD,
     /// The provider cannot make the refund. Staff either try again, or pay it in another way.
     FAILED,

@@ -28,27 +28,38 @@ record Split(List<LineItem> removed, List<LineItem> rest) {
                 continue;
             }
             units.merge(line.productId(), -quantity, Integer::sum);
-            long discount = Math.multiplyExact(line.discount(), quantity) / line.quantity();
-            removed.add(line.with(quantity, discount, 0));
-            rest.add(
-                    line.with(
-                            line.quantity() - quantity,
-                            line.discount() - discount,
-                            line.writtenOff() + (restocked ? 0 : quantity)));
+            var part = line.part(quantity);
+            removed.add(part);
+            rest.add(line.without(part).plusWrittenOff(restocked ? 0 : quantity));
         }
         return units.values().stream().allMatch(left -> left == 0)
                 ? Optional.of(new Split(removed, rest))
                 : Optional.empty();
     }
 
-    /// What the removed units cost, in minor units.
-    long price() {
-        return removed.stream().mapToLong(LineItem::price).sum();
+    /// Returns what these of the removed units cost before any discount, in minor units.
+    long listPriceOf(List<OrderLine> units) {
+        return units.stream()
+                .mapToLong(it -> Math.multiplyExact(unitPriceOf(it.productId()), it.quantity()))
+                .sum();
     }
 
-    /// Returns what the remaining units cost, in minor units.
-    long restPrice() {
-        return rest.stream().mapToLong(LineItem::price).sum();
+    private long unitPriceOf(ProductId product) {
+        return removed.stream()
+                .filter(it -> it.productId().equals(product))
+                .findAny()
+                .orElseThrow()
+                .unitPrice();
+    }
+
+    /// Returns the removed units, with one line for each wine.
+    List<OrderLine> removedUnits() {
+        return removed.stream().map(it -> new OrderLine(it.productId(), it.quantity())).toList();
+    }
+
+    /// Returns whether the order keeps at least these units.
+    boolean keeps(List<OrderLine> units) {
+        return of(rest, units, true).isPresent();
     }
 
     boolean isEverything() {

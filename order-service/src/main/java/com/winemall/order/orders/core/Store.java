@@ -1,13 +1,42 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.Translations;
 
 /// A shop in which orders are collected.
 ///
 /// @param licence number of the licence to sell alcohol there
+/// @param closed whether it takes no new orders
 public record Store(
         StoreId id,
         LocalizedText name,
         LocalizedText address,
         LocalizedText hours,
-        String licence) {}
+        String licence,
+        boolean closed) {
+
+    /// A store that takes orders.
+    public Store(
+            StoreId id,
+            LocalizedText name,
+            LocalizedText address,
+            LocalizedText hours,
+            String licence) {
+        this(id, name, address, hours, licence, false);
+    }
+
+    static Store of(PickupStore store) {
+        return new Store(
+                new StoreId(store.id()),
+                text(store.name()),
+                text(store.address()),
+                text(store.hours()),
+                store.licence(),
+                store.closed());
+    }
+
+    private static LocalizedText text(Translations text) {
+        return new LocalizedText(text.ko(), text.en());
+    }
+}

@@ -2,23 +2,31 @@ package com.winemall.order.orders.core;
 
 import com.winemall.settings.ConsumerLaw;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The period in which a customer can give wine back. It begins with the shipment, because the
 /// parcel may arrive long before staff record its receipt. Its end is computed from the recorded
-/// receipt, as consumer law prescribes.
+/// receipt, as consumer law prescribes. Closed days do not count.
 ///
 /// @param end null until the receipt is recorded
 public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
 
-    public static WithdrawalPeriod of(Order order, ConsumerLaw law) {
+    public static WithdrawalPeriod of(Order order, ConsumerLaw law, ClosedDays closed) {
         if (order.status() != OrderStatus.DELIVERED && order.status() != OrderStatus.COLLECTED) {
             return new WithdrawalPeriod(order.status() == OrderStatus.SHIPPING, null);
         }
         // Orders that an older version of this service stored have no time of receipt.
         var receivedAt = Objects.requireNonNullElse(order.receivedAt(), order.updatedAt());
-        return new WithdrawalPeriod(true, law.withdrawalEnd(receivedAt));
+        var agreed = order.conditions();
+        var days = agreed == null ? law.withdrawalDays() : agreed.withdrawalDays();
+        var end =
+                closed.postpone(
+                        new ConsumerLaw(law.country(), law.zone(), days).withdrawalEnd(receivedAt),
+                        receivedAt);
+        var lastDay = LocalDate.ofInstant(end.minusNanos(1), law.zone());
+        return new WithdrawalPeriod(true, lastDay.plusDays(1).atStartOfDay(law.zone()).toInstant());
     }
 
     public boolean includes(Instant now) {

@@ -11,6 +11,7 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.PaymentSettings;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +47,14 @@ class ExtendPaymentHandler {
                         id,
                         order -> order.customerId().equals(customer),
                         it -> it.extension().request())
+                .map(it -> it instanceof Outcome.Unanswered(var order) ? awaitReply(order) : it);
+    }
+
+    /// Sets the later deadline to pay or to collect that staff have chosen.
+    ///
+    /// @return empty if there is no such order
+    Optional<Outcome> extendTo(OrderId id, Instant later) {
+        return batches.change(id, it -> it.deadlines().extendTo(later))
                 .map(it -> it instanceof Outcome.Unanswered(var order) ? awaitReply(order) : it);
     }
 

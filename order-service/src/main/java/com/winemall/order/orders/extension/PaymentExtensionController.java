@@ -10,9 +10,16 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -29,9 +36,27 @@ class PaymentExtensionController {
     @Operation(summary = "Ask for more time to pay")
     @PostMapping("/api/orders/{id}/payment-extensions")
     OrderView extend(Caller caller, @PathVariable UUID id) {
-        var outcome = extending.handle(new OrderId(id), caller.id());
+        return answer(id, extending.handle(new OrderId(id), caller.id()), caller);
+    }
+
+    /// Moves the deadline to pay an order that is NOTPAYED, or to collect one that is READY. It
+    /// does not matter whether other customers wait for the wine.
+    @Operation(summary = "Give a customer more time to pay or to collect")
+    @PutMapping("/api/orders/{id}/deadline")
+    OrderView moveDeadline(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody NewDeadline body) {
+        return answer(
+                id,
+                extending.extendTo(new OrderId(id), body.until().truncatedTo(ChronoUnit.SECONDS)),
+                caller);
+    }
+
+    private static OrderView answer(UUID id, Optional<Outcome> outcome, Caller caller) {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
-            case Outcome.Extended(var order) -> OrderView.of(order);
+            case Outcome.Extended(var order) -> OrderView.of(order, caller);
+            case Outcome.OutOfRange(var earliest, var latest) ->
+                    throw ProblemException.invalid(
+                            "until", "must be between " + earliest + " and " + latest);
             case Outcome.OthersWait(var order) ->
                     throw refused(
                             OrderProblem.OTHERS_WAIT,
@@ -45,7 +70,7 @@ class PaymentExtensionController {
             case Outcome.WrongStatus(var order) ->
                     throw refused(
                             OrderProblem.WRONG_STATUS,
-                            "Only an order that can be paid gets more time",
+                            "The order has no deadline that this call can move",
                             order);
             case Outcome.Unanswered _ ->
                     throw new ProblemException(
@@ -53,4 +78,6 @@ class PaymentExtensionController {
                             "product-service has not answered yet; the deadline moves when it does");
         };
     }
+
+    record NewDeadline(@NotNull Instant until) {}
 }

@@ -6,10 +6,12 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.Departures;
 import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.RaisedLimits;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.settings.Retention;
 import com.winemall.starter.messaging.BatchListener;
@@ -18,17 +20,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Cancels the orders of former customers that are unpaid or would have to be collected, and
-/// removes these customers from the queues of releases. Paid orders for delivery are still sent.
+/// Cancels the orders of former customers that are unpaid or cannot be sent, and removes these
+/// customers from the queues of releases. Paid orders with an address are still sent.
 ///
-/// It also deletes the addresses and notes in their orders. For paid orders, this happens when the
-/// retention period for contracts is over, and for other orders at once.
+/// It also deletes the addresses and notes in their orders, reductions and refunds. For paid
+/// orders, this happens when the retention period for contracts is over, and for other orders at
+/// once.
 @Component
 class FormerCustomers extends BatchListener<UserEvent> {
 
@@ -39,8 +44,7 @@ class FormerCustomers extends BatchListener<UserEvent> {
             select id
             from former_customer
             join customer_order using (customer_id)
-            where (status in ('PENDING', 'RESERVED', 'NOTPAYED', 'READY')
-                   or status = 'PREPARING' and fulfilment ->> 'type' is distinct from 'DELIVERY')
+            where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PREPARING', 'READY')
             """;
 
     private static final String WITH_PERSONAL_DATA =
@@ -50,7 +54,12 @@ class FormerCustomers extends BatchListener<UserEvent> {
             join customer_order using (customer_id)
             left join payment on payment.order_id = customer_order.id
             where (fulfilment ->> 'type' = 'DELIVERY' or delivery_note is not null
-                   or cancel_note is not null or cancel_message is not null)
+                   or cancel_note is not null or cancel_message is not null
+                   or exists (select from order_reduction
+                              where order_id = customer_order.id
+                                and (order_reduction.reason is not null or message is not null))
+                   or exists (select from refund
+                              where order_id = customer_order.id and settlement <> ''))
               and (customer_order.updated_at < :before
                    or customer_order.status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
                       and payment.captured_at is null)
@@ -61,6 +70,8 @@ class FormerCustomers extends BatchListener<UserEvent> {
     private final JdbcClient jdbc;
     private final OrderBatches batches;
     private final Departures departures;
+    private final FormerContacts contacts;
+    private final RaisedLimits limits;
     private final Retention retention;
     private final Clock clock;
 
@@ -68,12 +79,16 @@ class FormerCustomers extends BatchListener<UserEvent> {
             JdbcClient jdbc,
             OrderBatches batches,
             Departures departures,
+            FormerContacts contacts,
+            RaisedLimits limits,
             Retention retention,
             Clock clock) {
         super(Topics.USER_EVENTS, "leaving");
         this.jdbc = jdbc;
         this.batches = batches;
         this.departures = departures;
+        this.contacts = contacts;
+        this.limits = limits;
         this.retention = retention;
         this.clock = clock;
     }
@@ -92,20 +107,31 @@ class FormerCustomers extends BatchListener<UserEvent> {
                 jdbc.sql(OPEN_ORDERS + "and customer_id = any(:customers::uuid[])")
                         .param("customers", texts(customers, id -> id)));
         departures.add(customers);
+        contacts.deleteSettled();
+        limits.remove(left.stream().map(CustomerLeft::customerId).toList());
     }
 
     private void add(List<CustomerLeft> left) {
         jdbc.sql(
                         """
-                        insert into former_customer (customer_id, left_at)
-                        select id, at
-                        from unnest(:ids::uuid[], :ats::timestamptz[]) as former (id, at)
+                        insert into former_customer (customer_id, left_at, email, name, locale)
+                        select id, at, email, name, locale
+                        from unnest(:ids::uuid[], :ats::timestamptz[], :emails::text[], :names::text[], :locales::text[])
+                             as former (id, at, email, name, locale)
                         order by id
                         on conflict (customer_id) do nothing
                         """)
                 .param("ids", texts(left, CustomerLeft::customerId))
                 .param("ats", texts(left, CustomerLeft::at))
+                .param("emails", ofContacts(left, Contact::email))
+                .param("names", ofContacts(left, Contact::name))
+                .param("locales", ofContacts(left, Contact::locale))
                 .update();
+    }
+
+    private static @Nullable String[] ofContacts(
+            List<CustomerLeft> left, Function<Contact, String> field) {
+        return texts(left, it -> it.contact() == null ? null : field.apply(it.contact()));
     }
 
     /// Cancels the orders that could not be cancelled when their customers left, because a payment
@@ -125,6 +151,7 @@ class FormerCustomers extends BatchListener<UserEvent> {
 
     @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     void deletePersonalData() {
+        contacts.deleteSettled();
         var before = utc(clock.instant().minus(retention.contracts()));
         Set<OrderId> due;
         do {

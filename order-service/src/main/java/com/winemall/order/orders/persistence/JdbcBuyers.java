@@ -1,10 +1,12 @@
 package com.winemall.order.orders.persistence;
 
+import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.core.PaymentMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -12,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -22,9 +25,11 @@ class JdbcBuyers implements Buyers {
             "customer_order.status in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')";
 
     private final JdbcClient jdbc;
+    private final Supplier<PaymentMode> mode;
 
-    JdbcBuyers(JdbcClient jdbc) {
+    JdbcBuyers(JdbcClient jdbc, Supplier<PaymentMode> mode) {
         this.jdbc = jdbc;
+        this.mode = mode;
     }
 
     @Override
@@ -33,7 +38,7 @@ class JdbcBuyers implements Buyers {
                         """
                         select distinct customer_id from customer_order
                         where customer_id = any(:ids::uuid[]) and placed_at < :time
-                          and %s and refunded is not true and hold is null
+                          and %s and refunded is not true and hold is null and replaces is null
                         """
                                 .formatted(IS_PAID))
                 .param("ids", texts(among, CustomerId::value))
@@ -53,22 +58,47 @@ class JdbcBuyers implements Buyers {
 
     @Override
     public List<Buyer> bySpending(Instant since, int max) {
-        return jdbc.sql(
-                        """
-                        select customer_id, sum(payment.amount - payment.refunded) as spent
-                        from customer_order join payment on payment.order_id = customer_order.id
-                        where placed_at >= :since and %s
-                          and customer_id not in (select customer_id from former_customer)
-                        group by customer_id
-                        having sum(payment.amount - payment.refunded) > 0
-                        order by spent desc, customer_id
-                        limit :max
-                        """
-                                .formatted(IS_PAID))
+        return spending("placed_at >= :since", "order by spent desc, customer_id limit :max")
                 .param("since", utc(since))
                 .param("max", max)
-                .query((row, _) -> new Buyer(customer(row), row.getLong("spent")))
+                .query(JdbcBuyers::buyer)
                 .list();
+    }
+
+    @Override
+    public List<Buyer> among(Collection<CustomerId> customers) {
+        return spending("customer_id = any(:ids::uuid[])", "")
+                .param("ids", texts(customers, CustomerId::value))
+                .query(JdbcBuyers::buyer)
+                .list();
+    }
+
+    private JdbcClient.StatementSpec spending(String condition, String order) {
+        return jdbc.sql(
+                        """
+                        select customer_id, sum(kept) as spent, count(*) as orders,
+                               max(placed_at) as last_order_at
+                        from customer_order
+                        join payment on payment.order_id = customer_order.id
+                        left join (select order_id, sum(amount) as amount from dispute
+                                   where status = 'LOST' group by order_id) as lost using (order_id)
+                        cross join lateral greatest(
+                            0, payment.amount - payment.refunded - coalesce(lost.amount, 0)) as kept
+                        where %s and %s and payment.test = :test and kept > 0
+                          and customer_id not in (select customer_id from former_customer)
+                        group by customer_id
+                        %s
+                        """
+                                .formatted(condition, IS_PAID, order))
+                .param("test", mode.get().test());
+    }
+
+    private static Buyer buyer(ResultSet row, int number) throws SQLException {
+        return new Buyer(
+                customer(row),
+                row.getLong("spent"),
+                row.getInt("orders"),
+                instant(row, "last_order_at"));
     }
 
     private static CustomerId customer(ResultSet row) throws SQLException {

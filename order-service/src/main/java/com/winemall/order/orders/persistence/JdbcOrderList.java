@@ -1,11 +1,13 @@
 package com.winemall.order.orders.persistence;
 
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
+import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.core.Order;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +46,15 @@ class JdbcOrderList implements OrderList {
              or lower(tracking_number) = :text
              or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
                 @> to_jsonb(:text::text)
-             or strpos(lower(jsonb_path_query_array(lines, '$[*].name')::text), :text) > 0)
+             or strpos(lower(jsonb_path_query_array(lines, '$[*].name')::text), :text) > 0
+             or strpos(lower(jsonb_path_query_array(lines, '$[*].nameKo')::text), :text) > 0)
             """;
 
     /// Is the SQL form of [Order#isRefunded]. The column alone is not enough, because the previous
     /// version of this service does not set it.
     private static final String IS_REFUNDED =
-            "(refunded or subtotal = 0 and status in ('SHIPPING', 'DELIVERED', 'COLLECTED'))";
+            "(refunded or subtotal = 0 and replaces is null"
+                    + " and status in ('SHIPPING', 'DELIVERED', 'COLLECTED'))";
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -78,6 +82,27 @@ class JdbcOrderList implements OrderList {
                                 + " order by number, id offset :offset limit :size")
                 .params(parameters(search))
                 .param("settled", settled())
+                .param("after", after == null ? null : after.value())
+                .param("offset", offset)
+                .param("size", size)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public List<Order> newestFirst(Search search, @Nullable OrderId after, long offset, int size) {
+        var where = where(search);
+        if (after != null) {
+            where +=
+                    " and (number, id) <"
+                            + " ((select number from customer_order where id = :after), :after)";
+        }
+        return jdbc.sql(
+                        SELECT
+                                + "where "
+                                + where
+                                + " order by number desc, id desc offset :offset limit :size")
+                .params(parameters(search))
                 .param("after", after == null ? null : after.value())
                 .param("offset", offset)
                 .param("size", size)
@@ -124,6 +149,21 @@ class JdbcOrderList implements OrderList {
                                 order by number, id
                                 """)
                 .param("code", pickupCode)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public List<Order> sentUnder(Set<String> numbers, Instant since) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where parcels is not null and updated_at > :since
+                                  and plain_tracking_numbers(parcels)
+                                      @> any(array(select to_jsonb(unnest(:numbers::text[]))))
+                                """)
+                .param("numbers", numbers.toArray(String[]::new))
+                .param("since", utc(since))
                 .query(OrderRows::order)
                 .list();
     }

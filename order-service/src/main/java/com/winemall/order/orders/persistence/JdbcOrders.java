@@ -10,6 +10,7 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Payment;
+import com.winemall.order.orders.core.StoreId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -60,6 +61,22 @@ class JdbcOrders implements Orders {
     }
 
     @Override
+    public List<Order> lockBoxes(Set<OrderId> boxIds) {
+        return jdbc.sql(SELECT + "where box_id = any(:ids::uuid[]) order by id for update")
+                .param("ids", texts(boxIds, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public List<Order> inBox(OrderId boxId) {
+        return jdbc.sql(SELECT + "where box_id = :id order by id")
+                .param("id", boxId.value())
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
     public List<Order> lockDue(Instant now, int max) {
         return jdbc.sql(
                         SELECT
@@ -105,6 +122,40 @@ class JdbcOrders implements Orders {
                     .params(PaymentRows.TABLE.parameters(payments))
                     .update();
         }
+    }
+
+    @Override
+    public Optional<Order> newest() {
+        return jdbc.sql(SELECT + "order by number desc, id desc limit 1")
+                .query(OrderRows::order)
+                .optional();
+    }
+
+    @Override
+    public Set<OrderId> inDoubt() {
+        return jdbc.sql("select id from customer_order where in_doubt")
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .set();
+    }
+
+    @Override
+    public boolean anyExists() {
+        return jdbc.sql("select exists (select 1 from customer_order)")
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public Set<StoreId> storesInUse() {
+        return jdbc.sql(
+                        """
+                        select distinct coalesce(pickup ->> 'storeId', fulfilment ->> 'storeId')::uuid
+                        from customer_order
+                        where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING', 'READY')
+                          and coalesce(pickup ->> 'storeId', fulfilment ->> 'storeId') is not null
+                        """)
+                .query((row, _) -> new StoreId(row.getObject(1, UUID.class)))
+                .set();
     }
 
     @Override
@@ -160,6 +211,29 @@ class JdbcOrders implements Orders {
                 .param("ids", texts(ids, OrderId::value))
                 .query(OrderRows::order)
                 .list();
+    }
+
+    @Override
+    public List<Order> replacementsOf(Set<OrderId> ids) {
+        return jdbc.sql(SELECT + "where replaces = any(:ids::uuid[]) order by id")
+                .param("ids", texts(ids, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public Set<OrderId> withDeadlineCountingBefore(Instant time, int max) {
+        return jdbc.sql(
+                        """
+                        select id from customer_order
+                        where due_at is not null and status in ('NOTPAYED', 'READY')
+                          and coalesce(deadline_counts_from, placed_at) < :time
+                        limit :max
+                        """)
+                .param("time", utc(time))
+                .param("max", max)
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .set();
     }
 
     @Override

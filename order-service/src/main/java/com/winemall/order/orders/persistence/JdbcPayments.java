@@ -89,6 +89,18 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
     }
 
     @Override
+    public boolean anyCaptured(boolean test) {
+        return jdbc.sql(
+"""
+select exists (select 1 from payment
+               where captured_at is not null and amount > 0 and test = :test)
+""")
+                .param("test", test)
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
     public void askNow(OrderId order, Instant now) {
         jdbc.sql(
                         """

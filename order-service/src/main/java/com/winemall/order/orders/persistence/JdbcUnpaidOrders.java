@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.Rows.instantOrNull;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.UnpaidOrders;
@@ -47,8 +48,9 @@ class JdbcUnpaidOrders implements UnpaidOrders {
                         """
                         with counted as (
                             select customer_id, updated_at,
-                                   (select sum((line ->> 'quantity')::integer)
-                                    from jsonb_array_elements(lines) as line) as bottles,
+                                   (select sum((line ->> 'quantity')::integer * coalesce(pack_size.bottles, 1))
+                                    from jsonb_array_elements(lines) as line
+                                    left join pack_size on product_id = (line ->> 'productId')::uuid) as bottles,
                                    status in ('PENDING', 'NOTPAYED', 'PAYING') as unpaid,
                                    updated_at > :since
                                    and (status = 'TIMEOUT'
@@ -77,7 +79,9 @@ class JdbcUnpaidOrders implements UnpaidOrders {
                 .query((row, _) ->
                         Map.entry(
                                 new CustomerId(row.getObject("customer_id", UUID.class)),
-                                new Unpaid(row.getInt("bottles"), instantOrNull(row, "lapsed_at"))))
+                                new Unpaid(
+                                        new Bottles(row.getInt("bottles")),
+                                        instantOrNull(row, "lapsed_at"))))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

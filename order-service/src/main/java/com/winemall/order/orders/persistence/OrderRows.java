@@ -12,6 +12,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.order.orders.core.Bill;
+import com.winemall.order.orders.core.Conditions;
 import com.winemall.order.orders.core.DiscountShares;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentHold;
@@ -23,6 +24,7 @@ import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderState;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Pickup;
+import com.winemall.order.orders.core.Thresholds;
 import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -66,6 +68,7 @@ final class OrderRows {
                                     it -> convert(it.checkout().placedBy(), Order.Staff::name)),
                             column("origin", "text", Order::origin),
                             column("event_id", "uuid", Order::eventId),
+                            column("replaces", "uuid", Order::replaces),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
                                     "reservation_seconds",
@@ -75,6 +78,22 @@ final class OrderRows {
                             column("version", "bigint", Order::version),
                             column("placed_at", "timestamptz", Order::placedAt),
                             column("updated_at", "timestamptz", Order::updatedAt),
+                            column(
+                                    "agreed_delivery_cost",
+                                    "bigint",
+                                    it -> convert(it.conditions(), Conditions::deliveryCost)),
+                            column(
+                                    "agreed_free_from",
+                                    "bigint",
+                                    it -> convert(it.conditions(), Conditions::deliveryFreeFrom)),
+                            column(
+                                    "vat_percent",
+                                    "numeric",
+                                    it -> convert(it.conditions(), Conditions::vatPercent)),
+                            column(
+                                    "withdrawal_days",
+                                    "integer",
+                                    it -> convert(it.conditions(), Conditions::withdrawalDays)),
                             column("traceparent", "text", it -> it.checkout().traceparent()),
                             column("fulfilment", "jsonb", OrderRows::fulfilmentJson),
                             column("delivery_note", "text", OrderRows::note),
@@ -129,11 +148,19 @@ final class OrderRows {
                             column("fulfilment", "jsonb", OrderRows::fulfilmentJson),
                             column("delivery_note", "text", OrderRows::note),
                             column("address_changed_at", "timestamptz", Order::addressChangedAt),
+                            column("box_id", "uuid", Order::boxId),
                             column("packed_at", "timestamptz", Order::packedAt),
+                            column("contents_changed_at", "timestamptz", Order::contentsChangedAt),
+                            column("thresholds", "jsonb", OrderRows::thresholdsJson),
+                            column(
+                                    "deadline_counts_from",
+                                    "timestamptz",
+                                    Order::deadlineCountsFrom),
                             column("refunded", "boolean", Order::isRefunded),
                             column("pickup", "jsonb", it -> json(it.pickup())),
                             column("received_at", "timestamptz", Order::receivedAt),
-                            column("hold", "text", Order::hold),
+                            column("hold", "text", Order::storedHold),
+                            column("in_doubt", "boolean", Order::isInDoubt),
                             column("terms_version", "text", it -> it.checkout().termsVersion()),
                             column("due_at", "timestamptz", Order::dueAt),
                             column("saga_version", "bigint", Order::sagaVersion),
@@ -171,6 +198,7 @@ final class OrderRows {
                         row.getLong("version"),
                         instant(row, "updated_at"));
         state.reason = convert(row.getString("reason"), CancelReason::valueOf);
+        state.conditions = conditions(row);
         state.position = row.getObject("position", Integer.class);
         state.paymentDueAt = instantOrNull(row, "payment_due_at");
         state.cancellation = cancellation(row);
@@ -182,10 +210,27 @@ final class OrderRows {
         state.pickup = convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class));
         state.receivedAt = instantOrNull(row, "received_at");
         state.hold = convert(row.getString("hold"), FulfilmentHold::valueOf);
+        state.inDoubt = row.getBoolean("in_doubt");
         state.addressChangedAt = instantOrNull(row, "address_changed_at");
+        state.boxId = convert(row.getObject("box_id", UUID.class), OrderId::new);
         state.packedAt = instantOrNull(row, "packed_at");
         state.refunded = row.getBoolean("refunded");
+        state.contentsChangedAt = instantOrNull(row, "contents_changed_at");
+        state.thresholds = thresholds(row);
+        state.deadlineCountsFrom = instantOrNull(row, "deadline_counts_from");
+        state.replaces = convert(row.getObject("replaces", UUID.class), OrderId::new);
         return new Order(placement(row), state);
+    }
+
+    private static @Nullable Conditions conditions(ResultSet row) throws SQLException {
+        var deliveryCost = row.getObject("agreed_delivery_cost", Long.class);
+        return deliveryCost == null
+                ? null
+                : new Conditions(
+                        deliveryCost,
+                        row.getObject("agreed_free_from", Long.class),
+                        row.getBigDecimal("vat_percent"),
+                        row.getInt("withdrawal_days"));
     }
 
     private static Order.Placement placement(ResultSet row) throws SQLException {
@@ -223,6 +268,15 @@ final class OrderRows {
         return convert(
                 row.getString("fulfilment"),
                 it -> JSON.readValue(it, Fulfilment.class).withNote(note));
+    }
+
+    private static Thresholds thresholds(ResultSet row) throws SQLException {
+        var json = row.getString("thresholds");
+        return json == null ? Thresholds.NONE : JSON.readValue(json, Thresholds.class);
+    }
+
+    private static @Nullable String thresholdsJson(Order order) {
+        return order.thresholds().equals(Thresholds.NONE) ? null : json(order.thresholds());
     }
 
     private static List<String> withdrawnNumbers(ResultSet row) throws SQLException {

@@ -20,6 +20,7 @@ class PaymentInvariants {
                 left join payment on order_id = customer_order.id
                 where customer_order.status in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')
                   and payment.status is distinct from 'CAPTURED'
+                  and (:all or customer_order.id = any(:ids::uuid[]))
                 """);
     }
 
@@ -32,7 +33,7 @@ class PaymentInvariants {
                        || payment.status
                 from payment
                 join customer_order on customer_order.id = order_id
-                where not case payment.status
+                where (:all or order_id = any(:ids::uuid[])) and not case payment.status
                     when 'AUTHORIZING' then customer_order.status = 'PAYING'
                     when 'AUTHORIZED'  then customer_order.status = 'PAYING'
                     when 'CAPTURING'   then customer_order.status = 'PAYING'
@@ -55,6 +56,7 @@ class PaymentInvariants {
                 from customer_order
                 left join payment on order_id = customer_order.id
                 where customer_order.status = 'PAYING'
+                  and (:all or customer_order.id = any(:ids::uuid[]))
                   and coalesce(payment.status, 'missing')
                       not in ('AUTHORIZING', 'AUTHORIZED', 'CAPTURING')
                 """);

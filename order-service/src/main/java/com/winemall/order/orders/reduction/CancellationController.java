@@ -16,6 +16,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -132,7 +133,8 @@ class CancellationController {
             @Nullable @Size(max = 500) String reason,
             @Nullable @Size(max = 500) String message,
             @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
-                    List<@NotNull @Valid RequestedLine> lines) {
+                    List<@NotNull @Valid RequestedLine> lines)
+            implements StrictBody {
 
         Cancellation {
             message = message == null || message.isBlank() ? null : message.strip();

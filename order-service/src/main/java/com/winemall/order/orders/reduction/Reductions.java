@@ -20,13 +20,18 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The table `order_reduction`.
 @Repository
 class Reductions implements OrderTable<Reduction> {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    /// Missing numbers are allowed, because the lines of older reductions lack the newer fields.
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                    .build();
 
     private static final SqlTable<Reduction> TABLE =
             new SqlTable<>(
@@ -39,6 +44,7 @@ class Reductions implements OrderTable<Reduction> {
                             column("removed", "jsonb", it -> JSON.writeValueAsString(it.removed())),
                             column("amount", "bigint", Reduction::amount),
                             column("retained", "bigint", Reduction::retained),
+                            column("repriced", "bigint", Reduction::repriced),
                             column("reason", "text", Reduction::reason),
                             column("message", "text", Reduction::message),
                             column("requested_at", "timestamptz", Reduction::requestedAt),
@@ -84,6 +90,7 @@ class Reductions implements OrderTable<Reduction> {
                 List.of(JSON.readValue(row.getString("removed"), LineItem[].class)),
                 row.getLong("amount"),
                 row.getLong("retained"),
+                row.getLong("repriced"),
                 row.getString("reason"),
                 row.getString("message"),
                 instant(row, "requested_at"),

@@ -6,6 +6,7 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.ReduceOrder;
+import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Refund;
@@ -16,6 +17,7 @@ import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -84,6 +86,12 @@ class RefundController {
         if (body.lines() == null && body.amount() == null) {
             throw ProblemException.invalid("amount", "or lines are needed");
         }
+        if (body.namesItsSubject() && body.amount() == null) {
+            throw ProblemException.invalid("amount", "is needed with forProductId and forDelivery");
+        }
+        if (body.forProductId() != null && Boolean.TRUE.equals(body.forDelivery())) {
+            throw ProblemException.invalid("forDelivery", "must be absent with forProductId");
+        }
         return idempotency.once(caller, request, body, () -> refund(id, body));
     }
 
@@ -94,7 +102,9 @@ class RefundController {
                         body.amount(),
                         body.reason().strip(),
                         body.message() == null || body.message().isBlank() ? null : body.message(),
-                        body.restock());
+                        body.restock(),
+                        body.amountFor(),
+                        Boolean.TRUE.equals(body.besideWithdrawals()));
         var outcome = batches.change(new OrderId(id), it -> it.reductions().refund(wanted));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Reduced(_, var reduction) ->
@@ -135,13 +145,36 @@ class RefundController {
     /// @param amount in minor units; without it, what the lines cost
     /// @param reason for colleagues
     /// @param message for the customer, on the order's page and in the mail
+    /// @param forProductId the wine whose price the amount lowers; without it and `forDelivery`,
+    ///   the amount is spread over all wines
+    /// @param forDelivery true if the amount lowers the delivery cost
+    /// @param besideWithdrawals true if the lines are other bottles than those that the customer is
+    ///   giving back
     record NewRefund(
             @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
             @Nullable @Min(1) Long amount,
             @NotBlank @Size(max = 500) String reason,
             @Nullable @Size(max = 500) String message,
-            @NotNull Boolean restock) {}
+            @NotNull Boolean restock,
+            @Nullable UUID forProductId,
+            @Nullable Boolean forDelivery,
+            @Nullable Boolean besideWithdrawals)
+            implements StrictBody {
+
+        boolean namesItsSubject() {
+            return !(amountFor() instanceof AmountFor.WholeOrder);
+        }
+
+        AmountFor amountFor() {
+            if (forProductId != null) {
+                return new AmountFor.Wine(new ProductId(forProductId));
+            }
+            return Boolean.TRUE.equals(forDelivery)
+                    ? new AmountFor.Delivery()
+                    : new AmountFor.WholeOrder();
+        }
+    }
 
     /// @param amount in minor units
     /// @param state why it is PENDING, or how it was REFUNDED

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Units to cancel or to refund.
+/// Units to cancel, to refund or to replace.
 record RequestedLine(
         @NotNull UUID productId, @Min(1) @Max(RequestedLine.QUANTITY_MAX) int quantity) {
 

@@ -1,4 +1,4 @@
-/// Parts of orders that are cancelled or refunded while the order goes on with the rest.
+/// Parts of orders that are cancelled, refunded or replaced while the order goes on with the rest.
 @NullMarked
 package com.winemall.order.orders.reduction;
 

@@ -30,7 +30,7 @@ public record NewFulfilment(
     ///   object is the body
     /// @param home the shop's country
     /// @throws ProblemException if the request is incomplete, or the shop does not offer this
-    ///   fulfilment or has no such store
+    ///   fulfilment, does not send to the country, or has no such store
     public Fulfilment resolve(FulfilmentSettings settings, String home, String path) {
         if ((type == Fulfilment.Type.DELIVERY) != (address != null)) {
             throw ProblemException.invalid(
@@ -51,11 +51,22 @@ public record NewFulfilment(
                     });
         }
         if (address != null) {
-            return address.delivery(note, home, path);
+            var delivery = address.delivery(note, home, path);
+            if (!settings.reaches(delivery)) {
+                throw countryNotServed();
+            }
+            return delivery;
         }
         return settings.store(storeId == null ? null : new StoreId(storeId))
+                .filter(store -> !store.closed())
                 .map(store -> Fulfilment.pickup(store.id()))
                 .orElseThrow(() -> unknownStore(path + "storeId"));
+    }
+
+    public static ProblemException countryNotServed() {
+        return new ProblemException(
+                OrderProblem.COUNTRY_NOT_SERVED,
+                "Choose one of the countries in GET /api/addresses/rules");
     }
 
     public static ProblemException unknownStore(String field) {

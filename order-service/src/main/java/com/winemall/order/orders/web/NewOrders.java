@@ -8,7 +8,7 @@ import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.order.shop.RewindGate;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.messaging.MessageTracing;
@@ -16,6 +16,7 @@ import com.winemall.starter.web.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -26,25 +27,27 @@ class NewOrders {
 
     private final PlaceOrderHandler placing;
     private final Idempotency idempotency;
+    private final RewindGate rewinds;
     private final MessageTracing tracing;
-    private final OrderSettings settings;
-    private final ConsumerLaw law;
+    private final Supplier<OrderSettings> settings;
+
     private final FreshIds ids;
     private final Clock clock;
 
     NewOrders(
             PlaceOrderHandler placing,
             Idempotency idempotency,
+            RewindGate rewinds,
             MessageTracing tracing,
-            OrderSettings settings,
-            ConsumerLaw law,
+            Supplier<OrderSettings> settings,
             FreshIds ids,
             Clock clock) {
         this.placing = placing;
         this.idempotency = idempotency;
+        this.rewinds = rewinds;
         this.tracing = tracing;
         this.settings = settings;
-        this.law = law;
+
         this.ids = ids;
         this.clock = clock;
     }
@@ -53,6 +56,7 @@ class NewOrders {
     /// @throws ProblemException if the shop does not offer its fulfilment
     Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
         var coupon = body.couponCode() == null ? null : new CouponCode(body.couponCode());
+        var current = settings.get();
         var wanted = body.fulfilment();
         return Order.placed(
                 new OrderId(ids.next()),
@@ -63,8 +67,9 @@ class NewOrders {
                         coupon, body.termsVersion(), tracing.sampledTraceparent(), placedBy),
                 wanted == null
                         ? null
-                        : wanted.resolve(settings.fulfilment(), law.country(), "fulfilment."),
-                settings.times(),
+                        : wanted.resolve(
+                                current.fulfilment(), current.law().country(), "fulfilment."),
+                current.times(),
                 clock.instant());
     }
 
@@ -79,6 +84,10 @@ class NewOrders {
             NewOrder body,
             Order order,
             ResponseEntity<OrderView> accepted) {
+        rewinds.requireSelling();
+        if (body.couponCode() != null) {
+            rewinds.requireCoupons();
+        }
         var key = idempotency.keyOf(caller, request);
         var answer =
                 key == null

@@ -6,6 +6,7 @@ import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.shop.OpeningGate;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -36,11 +37,14 @@ import org.springframework.web.bind.annotation.RestController;
 class OrderController {
 
     private final NewOrders newOrders;
+    private final OpeningGate opening;
     private final Orders orders;
     private final OrderWatchers watchers;
 
-    OrderController(NewOrders newOrders, Orders orders, OrderWatchers watchers) {
+    OrderController(
+            NewOrders newOrders, OpeningGate opening, Orders orders, OrderWatchers watchers) {
         this.newOrders = newOrders;
+        this.opening = opening;
         this.orders = orders;
         this.watchers = watchers;
     }
@@ -58,6 +62,7 @@ class OrderController {
             HttpServletRequest request,
             @RequestHeader(name = "Prefer", required = false) @Nullable String prefer,
             @Valid @RequestBody NewOrder body) {
+        opening.requireOpenFor(caller);
         body.requireOneLineToReserve();
         if (body.whenOutOfStock() == WhenOutOfStock.RESERVE) {
             caller.requireConfirmedEmail();

@@ -21,24 +21,41 @@ public interface OrderProblem {
             new Problem("PAYMENT_WINDOW_CLOSED", 410, "The payment deadline has passed");
     Problem PAYMENT_UNAVAILABLE =
             new Problem("PAYMENT_UNAVAILABLE", 503, "Payments are unavailable");
+    Problem PAYMENTS_NOT_SET_UP =
+            new Problem("PAYMENTS_NOT_SET_UP", 409, "The shop takes no payments yet");
     Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
     Problem RESERVATION_LIMIT_REACHED =
             new Problem("RESERVATION_LIMIT_REACHED", 409, "Too many bottles are reserved");
     Problem FULFILMENT_NOT_POSSIBLE =
             new Problem(
-                    "FULFILMENT_NOT_POSSIBLE", 409, "The order cannot reach its customer this way");
+                    "FULFILMENT_NOT_POSSIBLE",
+                    409,
+                    "This type of fulfilment is not available for the order");
     Problem FULFILMENT_MISSING =
             new Problem("FULFILMENT_MISSING", 409, "The order has no address yet");
     Problem ORDER_ON_HOLD = new Problem("ORDER_ON_HOLD", 409, "The order must not be sent");
-    Problem ORDER_PACKED = new Problem("ORDER_PACKED", 409, "The order is packed already");
+    Problem ORDER_PACKED = new Problem("ORDER_PACKED", 409, "The order is already packed");
     Problem ADDRESS_CHANGED = new Problem("ADDRESS_CHANGED", 409, "The address was changed");
+    Problem BOX_CLOSED = new Problem("BOX_CLOSED", 409, "Nothing can be added to that order");
+    Problem BOX_NOT_PACKED = new Problem("BOX_NOT_PACKED", 409, "The box is not packed");
+    Problem COUNTRY_NOT_SERVED =
+            new Problem("COUNTRY_NOT_SERVED", 409, "The shop does not send to this country");
+    Problem COUNTRY_FIXED = new Problem("COUNTRY_FIXED", 409, "Only staff can change the country");
+    Problem TRACKING_NUMBER_IN_USE =
+            new Problem(
+                    "TRACKING_NUMBER_IN_USE", 409, "The tracking number belongs to another parcel");
+    Problem CONTENTS_CHANGED =
+            new Problem("CONTENTS_CHANGED", 409, "Bottles were taken out of the order");
+    Problem REPLACEMENT_NOT_PAID_FOR =
+            new Problem("REPLACEMENT_NOT_PAID_FOR", 409, "The replacement must not be sent");
     Problem WRONG_CODE = new Problem("WRONG_CODE", 422, "The code is wrong");
     Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The order's status does not allow this");
     Problem UNPAID_LIMIT_REACHED =
-            new Problem("UNPAID_LIMIT_REACHED", 409, "Too many bottles are not paid");
+            new Problem("UNPAID_LIMIT_REACHED", 409, "Too many bottles are unpaid");
     Problem ORDERING_PAUSED = new Problem("ORDERING_PAUSED", 409, "Orders are paused");
-    Problem OTHERS_WAIT = new Problem("OTHERS_WAIT", 409, "Other customers wait for this wine");
+    Problem OTHERS_WAIT =
+            new Problem("OTHERS_WAIT", 409, "Other customers are waiting for this wine");
     Problem EXTENSION_LIMIT_REACHED =
             new Problem("EXTENSION_LIMIT_REACHED", 409, "The deadline cannot be moved again");
 
@@ -51,7 +68,7 @@ public interface OrderProblem {
             case PlaceOrder.Outcome.TooManyReserved(int reserved, int max) ->
                     new ProblemException(
                             RESERVATION_LIMIT_REACHED,
-                            "A customer can reserve %d bottles of a wine, and you have reserved %d"
+                            "A customer can reserve %d bottles or cases of a wine, and you have reserved %d"
                                     .formatted(max, reserved),
                             Map.of("max", max, "reserved", reserved));
             case PlaceOrder.Outcome.Closed(var holiday) -> holiday.refusal();
@@ -59,9 +76,9 @@ public interface OrderProblem {
             case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
                     new ProblemException(
                             UNPAID_LIMIT_REACHED,
-                            "At most %d bottles can be ordered and unpaid; you have %d. Pay or cancel an order first"
-                                    .formatted(limit, bottles),
-                            Map.of("unpaid", bottles, "limit", limit));
+                            "At most %d bottles can be ordered and unpaid; you have %d. Pay or cancel an order first, or ask the shop for a higher limit"
+                                    .formatted(limit.count(), bottles.count()),
+                            Map.of("unpaid", bottles.count(), "limit", limit.count()));
             case PlaceOrder.Outcome.Paused(var until) ->
                     new ProblemException(
                             ORDERING_PAUSED,

@@ -7,6 +7,7 @@ import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.Parcel;
+import com.winemall.order.orders.core.Conditions;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.LineItem;
@@ -23,11 +24,17 @@ import org.jspecify.annotations.Nullable;
 /// An order in answers. Amounts are in minor units.
 ///
 /// @param termsVersion of the merchant's terms that the customer was shown
+/// @param conditions under which it was placed; absent for orders of earlier versions
 /// @param placedBy the member of staff who placed it at the customer's request
 /// @param pickupCode for the customer of an order that is READY. Staff ask the customer for it.
 /// @param hold why it is not sent or handed over
 /// @param addressChangedAt when address or note were last changed after the payment
 /// @param packedAt when the order was packed; the address cannot change after that
+/// @param boxId the order with which its box began, if orders travel together
+/// @param contentsChangedAt when bottles were taken out of the paid order; it does not leave the
+///   shop until staff have packed it again
+/// @param couponLapsed true if the order has become too small for its coupon; else absent
+/// @param replaces the order whose bottles this one replaces at no charge
 /// @param refunded true if it was refunded in full after it had left the shop; else absent
 /// @param cancellationMessage what staff wrote for the customer when they cancelled it
 /// @param cancellationNote what staff wrote for their colleagues; in answers to staff only
@@ -50,10 +57,15 @@ public record OrderView(
         @Nullable PickupView pickup,
         @Nullable String pickupCode,
         @Nullable String termsVersion,
+        @Nullable Conditions conditions,
         @Nullable String placedBy,
         @Nullable FulfilmentHold hold,
         @Nullable Instant addressChangedAt,
         @Nullable Instant packedAt,
+        @Nullable OrderId boxId,
+        @Nullable Instant contentsChangedAt,
+        @Nullable Boolean couponLapsed,
+        @Nullable OrderId replaces,
         @Nullable Boolean refunded,
         @Nullable String cancellationMessage,
         @Nullable String cancellationNote,
@@ -97,10 +109,15 @@ public record OrderView(
                         ? order.pickup().code()
                         : null,
                 order.checkout().termsVersion(),
+                order.conditions(),
                 placedBy == null ? null : placedBy.name(),
                 order.hold(),
                 order.addressChangedAt(),
                 order.packedAt(),
+                order.boxId(),
+                order.status().isInShop() ? order.contentsChangedAt() : null,
+                order.thresholds().couponLapsed() ? true : null,
+                order.replaces(),
                 order.isRefunded() ? true : null,
                 byStaff == null ? null : byStaff.message(),
                 byStaff == null || !forStaff ? null : byStaff.note(),
@@ -141,27 +158,35 @@ public record OrderView(
         }
     }
 
+    /// @param name the wine's title when its stock was reserved
+    /// @param nameKo its Korean title; absent in orders of earlier versions, whose `name` lacks the
+    ///   producer
     /// @param discount the line's share of the order's discount
     /// @param shownPrice the price of one unit that the customer was shown; present only if it was
     ///   lower than the unit price
+    /// @param packSize the bottles in one unit; absent for single bottles
     public record LineView(
             ProductId productId,
             @Nullable String name,
+            @Nullable String nameKo,
             long unitPrice,
             int quantity,
             long amount,
             long discount,
-            @Nullable Long shownPrice) {
+            @Nullable Long shownPrice,
+            @Nullable Integer packSize) {
 
         static LineView of(LineItem line) {
             return new LineView(
                     line.productId(),
                     line.name(),
+                    line.nameKo(),
                     line.unitPrice(),
                     line.quantity(),
                     line.amount(),
                     line.discount(),
-                    line.hasRisen() ? line.shownPrice() : null);
+                    line.hasRisen() ? line.shownPrice() : null,
+                    line.packSize());
         }
     }
 }

@@ -10,6 +10,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -69,5 +70,5 @@ class DisputeController {
         refunds.lookNow(order);
     }
 
-    record Decision(@NotNull DisputeStatus status) {}
+    record Decision(@NotNull DisputeStatus status) implements StrictBody {}
 }

@@ -105,6 +105,10 @@ public final class ProviderClient {
             };
         }
 
+        public boolean isKeyRefused() {
+            return status == UNAUTHORIZED || status == FORBIDDEN;
+        }
+
         /// Whether the same call would be refused again.
         public boolean isRefused() {
             return status >= 400 && status < 500 && status != REQUEST_TIMEOUT && !isNotDone();

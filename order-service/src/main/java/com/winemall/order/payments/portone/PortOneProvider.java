@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.Providers;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.WebhookSignatures;
 import java.net.URI;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -33,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// service's confirmation charges it at once. Some channels charge without waiting for the
 /// confirmation; the adapter then checks what was charged.
 @Component
-@ConditionalOnProperty(name = "winemall.payments.provider.kind", havingValue = "PORTONE")
+@ConditionalOnProperty(name = Providers.PAYMENTS, havingValue = "PORTONE")
 class PortOneProvider implements PaymentProvider {
 
     private static final String SETTINGS = "winemall.payments.portone.";
@@ -45,13 +47,13 @@ class PortOneProvider implements PaymentProvider {
     private final WebhookSignatures signatures;
     private final String storeId;
     private final Map<String, String> window = new HashMap<>();
-    private final PaymentMode mode;
+    private final Supplier<PaymentMode> mode;
     private final JsonMapper json = JsonMapper.builder().build();
 
     /// @throws InvalidSetting if a setting without a default is missing
     PortOneProvider(
             PortOneSettings settings,
-            PaymentMode mode,
+            Supplier<PaymentMode> mode,
             RestClient.Builder builder,
             ProviderGuard guard,
             Clock clock) {
@@ -61,7 +63,6 @@ class PortOneProvider implements PaymentProvider {
         window.put("storeId", storeId);
         window.put("channelKey", require("channel-key", settings.channelKey()));
         window.put("payMethod", settings.payMethod());
-        window.put("currency", mode.currency());
         if (settings.cashReceipt() != null) {
             window.put("cashReceiptType", settings.cashReceipt().name());
         }
@@ -84,6 +85,7 @@ class PortOneProvider implements PaymentProvider {
     @Override
     public Begun begin(Charge charge, URI returnTo) {
         var parameters = new HashMap<>(window);
+        parameters.put("currency", mode.get().currency());
         parameters.put("paymentId", PortOneClient.paymentId(charge.orderId()));
         return new PaymentPage(URI.create("/pay/" + charge.orderId()), parameters);
     }
@@ -110,11 +112,11 @@ class PortOneProvider implements PaymentProvider {
                                 "paymentToken",
                                 token.value(),
                                 "currency",
-                                mode.currency(),
+                                mode.get().currency(),
                                 "totalAmount",
                                 charge.amount(),
                                 "isTest",
-                                mode.test()));
+                                mode.get().test()));
         if (reply.isDone()) {
             return lookedUp(charge, new Unknown("confirmed, and not listed as paid yet"));
         }
@@ -130,7 +132,7 @@ class PortOneProvider implements PaymentProvider {
 
     private Authorization lookedUp(Charge charge, Authorization withoutMoney) {
         return switch (find(charge)) {
-            case Intent intent -> intent.answerTo(charge, mode).orElse(withoutMoney);
+            case Intent intent -> intent.answerTo(charge, mode.get()).orElse(withoutMoney);
             case NotKnown _ -> withoutMoney;
             case Unknown unknown -> unknown;
         };
@@ -210,7 +212,7 @@ class PortOneProvider implements PaymentProvider {
         }
         var reply = http.events(query);
         if (!reply.isDone()) {
-            throw new LedgerUnavailable(reason(reply));
+            throw new LedgerUnavailable(reason(reply), reply.isKeyRefused());
         }
         var items = reply.body().path("items").valueStream().toList();
         return new LedgerPage(
@@ -234,7 +236,7 @@ class PortOneProvider implements PaymentProvider {
                     // looked up.
                     return switch (find(new Charge(order, amount, 1, null))) {
                         case Intent it -> it.entry(order);
-                        case NotKnown _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode);
+                        case NotKnown _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode.get());
                         case Unknown(var reason) -> throw new LedgerUnavailable(reason);
                     };
                 });

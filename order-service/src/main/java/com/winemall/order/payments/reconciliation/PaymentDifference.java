@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// @param status ours; null if we have no payment for the order
 /// @param amount ours, in minor units
 /// @param providerAmount in minor units
+/// @param reference the provider's own id of the payment
 record PaymentDifference(
         @JsonProperty("id") OrderId orderId,
         Kind kind,
         @Nullable PaymentStatus status,
         long amount,
         @JsonProperty("providerStatus") Money providerMoney,
-        long providerAmount) {
+        long providerAmount,
+        @JsonProperty("providerReference") @Nullable String reference) {
 
     /// What is wrong. The console says what to do about it.
     enum Kind {
@@ -79,7 +81,8 @@ record PaymentDifference(
                 ours == null ? null : ours.status(),
                 ours == null ? 0 : ours.amount(),
                 entry.money(),
-                entry.amount());
+                entry.amount(),
+                entry.reference());
     }
 
     /// Returns whether both records agree. It allows for steps that the provider has taken and that

@@ -10,6 +10,7 @@ import com.winemall.contracts.OrderId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +19,20 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Stores the differences that the last comparison found, and lets one instance at a time claim the
-/// next comparison.
+/// Keeps each difference until it is settled, and lets one instance at a time claim the next
+/// nightly comparison.
 @Repository
 class PaymentDifferences {
 
     private static final SimplePropertyRowMapper<PaymentDifference> DIFFERENCE =
             new SimplePropertyRowMapper<>(PaymentDifference.class);
+
+    private static final String SELECT =
+            """
+            select order_id, kind, status, amount, provider_money, provider_amount, reference, found_at,
+                   acknowledged
+            from payment_difference
+            """;
 
     private final JdbcClient jdbc;
 
@@ -41,28 +49,35 @@ class PaymentDifferences {
                 == 1;
     }
 
-    /// Replaces the differences found before, and sets when the next comparison is due.
+    void scheduleNext(Instant next) {
+        jdbc.sql("update payment_reconciliation set due_at = :next")
+                .param("next", utc(next))
+                .update();
+    }
+
+    /// @param settled the orders that differed before, and no longer do
     @Transactional
-    void store(Collection<PaymentDifference> found, Instant now, Instant next) {
-        jdbc.sql("delete from payment_difference where order_id <> all(:orders::uuid[])")
-                .param("orders", texts(found, PaymentDifference::orderId))
+    void store(Collection<PaymentDifference> found, Collection<OrderId> settled, Instant now) {
+        jdbc.sql("delete from payment_difference where order_id = any(:orders::uuid[])")
+                .param("orders", texts(settled, id -> id))
                 .update();
         jdbc.sql(
                         """
                         insert into payment_difference (
-                            order_id, kind, status, amount, provider_money, provider_amount,
+                            order_id, kind, status, amount, provider_money, provider_amount, reference,
                             found_at)
-                        select order_id, kind, status, amount, money, provider_amount, :now
+                        select order_id, kind, status, amount, money, provider_amount, reference, :now
                         from unnest(:orders::uuid[], :kinds::text[], :statuses::text[],
                                     :amounts::bigint[], :monies::text[],
-                                    :provider_amounts::bigint[])
-                            as found (order_id, kind, status, amount, money, provider_amount)
+                                    :provider_amounts::bigint[], :references::text[])
+                            as found (order_id, kind, status, amount, money, provider_amount, reference)
                         on conflict (order_id) do update
                         set kind = excluded.kind,
                             status = excluded.status,
                             amount = excluded.amount,
                             provider_money = excluded.provider_money,
-                            provider_amount = excluded.provider_amount
+                            provider_amount = excluded.provider_amount,
+                            reference = coalesce(excluded.reference, payment_difference.reference)
                         """)
                 .param("now", utc(now))
                 .param("orders", texts(found, PaymentDifference::orderId))
@@ -71,14 +86,35 @@ class PaymentDifferences {
                 .param("amounts", longs(found, PaymentDifference::amount))
                 .param("monies", texts(found, PaymentDifference::providerMoney))
                 .param("provider_amounts", longs(found, PaymentDifference::providerAmount))
-                .update();
-        jdbc.sql("update payment_reconciliation set due_at = :next")
-                .param("next", utc(next))
+                .param("references", texts(found, PaymentDifference::reference))
                 .update();
     }
 
-    Set<OrderId> orders() {
-        return jdbc.sql("select order_id from payment_difference")
+    List<PaymentDifference> all() {
+        return jdbc.sql(SELECT).query(DIFFERENCE).list();
+    }
+
+    Optional<PaymentDifference> of(OrderId order) {
+        return jdbc.sql(SELECT + "where order_id = :order")
+                .param("order", order.value())
+                .query(DIFFERENCE)
+                .optional();
+    }
+
+    /// Marks the differences of exactly these orders as accepted by an operator.
+    void setAcknowledged(Collection<OrderId> orders) {
+        jdbc.sql(
+                        """
+                        update payment_difference set acknowledged = not acknowledged
+                        where acknowledged <> (order_id = any(:orders::uuid[]))
+                        """)
+                .param("orders", texts(orders, id -> id))
+                .update();
+    }
+
+    /// Returns the orders whose differences no operator has accepted.
+    Set<OrderId> open() {
+        return jdbc.sql("select order_id from payment_difference where not acknowledged")
                 .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
                 .set();
     }
@@ -88,19 +124,20 @@ class PaymentDifferences {
     /// @param after the list starts behind this order; null for the start
     List<Listed> list(@Nullable UUID after, long offset, int size) {
         return jdbc.sql(
-                        """
-                        select order_id, kind, status, amount, provider_money, provider_amount,
-                               found_at
-                        from payment_difference
-                        where :after::uuid is null or order_id < :after::uuid
-                        order by order_id desc
-                        offset :offset limit :size
-                        """)
+                        SELECT
+                                + """
+                                where :after::uuid is null or order_id < :after::uuid
+                                order by order_id desc
+                                offset :offset limit :size
+                                """)
                 .param("after", after)
                 .param("offset", offset)
                 .param("size", size)
                 .query((row, number) ->
-                        new Listed(DIFFERENCE.mapRow(row, number), instant(row, "found_at")))
+                        new Listed(
+                                DIFFERENCE.mapRow(row, number),
+                                instant(row, "found_at"),
+                                row.getBoolean("acknowledged")))
                 .list();
     }
 
@@ -108,5 +145,6 @@ class PaymentDifferences {
         return jdbc.sql("select count(*) from payment_difference").query(Long.class).single();
     }
 
-    record Listed(@JsonUnwrapped PaymentDifference difference, Instant foundAt) {}
+    record Listed(
+            @JsonUnwrapped PaymentDifference difference, Instant foundAt, boolean acknowledged) {}
 }

@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentProvider.Intent;
@@ -21,6 +22,8 @@ import com.winemall.starter.audit.Comparison;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,11 +32,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Compares our payments with the provider's own records, in both directions. The audit does so for
-/// recent payments, [Reconciliation] each night for those of the last days.
+/// recent payments, [Reconciliation] each night for those of the last days. A difference is
+/// compared again each time, until it is settled.
 @Component
 class ProviderLedger implements Comparison {
 
@@ -54,14 +59,16 @@ class ProviderLedger implements Comparison {
                     Comparator.comparing(LedgerEntry::money)
                             .thenComparingLong(LedgerEntry::refunded));
 
-    private static final String SENTENCE =
+    static final String SENTENCE =
             "payments match the payment provider's ledger (grace " + GRACE.toSeconds() + " s)";
 
     private final PaymentProvider provider;
     private final Payments payments;
     private final Refunds refunds;
+    private final PaymentDifferences differences;
+    private final OrdersInDoubt inDoubt;
     private final DisputeHandler disputes;
-    private final PaymentMode mode;
+    private final Supplier<PaymentMode> mode;
     private final ReconciliationSettings settings;
     private final Clock clock;
 
@@ -69,13 +76,17 @@ class ProviderLedger implements Comparison {
             PaymentProvider provider,
             Payments payments,
             Refunds refunds,
+            PaymentDifferences differences,
+            OrdersInDoubt inDoubt,
             DisputeHandler disputes,
-            PaymentMode mode,
+            Supplier<PaymentMode> mode,
             ReconciliationSettings settings,
             Clock clock) {
         this.provider = provider;
         this.payments = payments;
         this.refunds = refunds;
+        this.differences = differences;
+        this.inDoubt = inDoubt;
         this.disputes = disputes;
         this.mode = mode;
         this.settings = settings;
@@ -84,9 +95,8 @@ class ProviderLedger implements Comparison {
 
     @Override
     public Check compare() {
-        var now = clock.instant();
         try {
-            var found = differences(now.minus(settings.auditWindow()), now);
+            var found = reconcile(settings.auditWindow());
             return Check.of(
                     SENTENCE,
                     found.stream().map(PaymentDifference::toString).toList(),
@@ -96,11 +106,37 @@ class ProviderLedger implements Comparison {
         }
     }
 
+    /// Compares the payments that have changed lately, and those that differed before. Stores the
+    /// differences, and puts their orders on hold.
+    ///
+    /// @throws LedgerUnavailable if the provider does not answer
+    Collection<PaymentDifference> reconcile(Duration window) {
+        var now = clock.instant();
+        var before = differences.all();
+        var found = differences(now.minus(window), now);
+        List<OrderId> settled = new ArrayList<>();
+        for (var known : before) {
+            var order = known.orderId();
+            if (!found.containsKey(order)) {
+                confirm(order, known.reference(), null)
+                        .or(() -> payments.find(order).filter(this::hasJustChanged).map(_ -> known))
+                        .ifPresentOrElse(it -> found.put(order, it), () -> settled.add(order));
+            }
+        }
+        differences.store(found.values(), settled, now);
+        inDoubt.holdThoseThatDiffer();
+        return found.values();
+    }
+
+    private boolean hasJustChanged(Payment payment) {
+        return payment.updatedAt().isAfter(clock.instant().minus(GRACE));
+    }
+
     /// Returns the differences among the payments that changed in this period, in this service or
     /// at the provider.
     ///
     /// @throws LedgerUnavailable if the provider does not answer
-    List<PaymentDifference> differences(Instant from, Instant until) {
+    private Map<OrderId, PaymentDifference> differences(Instant from, Instant until) {
         Map<OrderId, PaymentDifference> found = new LinkedHashMap<>();
         for (var start = from; start.isBefore(until); start = start.plus(SLICE)) {
             var end = start.plus(SLICE);
@@ -108,16 +144,18 @@ class ProviderLedger implements Comparison {
             var ours = new HashMap<>(payments.changed(start, end));
             ours.putAll(payments.of(theirs.keySet()));
             theirs.forEach((order, entry) -> {
-                if (PaymentDifference.between(order, ours.remove(order), entry, mode).isPresent()) {
-                    confirm(order, entry).ifPresent(it -> found.put(order, it));
+                if (PaymentDifference.between(order, ours.remove(order), entry, mode.get())
+                        .isPresent()) {
+                    confirm(order, entry.reference(), entry).ifPresent(it -> found.put(order, it));
                 }
             });
             // The remaining payments have changed in this service, but are not in this part of the
             // ledger.
             ours.keySet()
-                    .forEach(order -> confirm(order, null).ifPresent(it -> found.put(order, it)));
+                    .forEach(order ->
+                            confirm(order, null, null).ifPresent(it -> found.put(order, it)));
         }
-        return List.copyOf(found.values());
+        return found;
     }
 
     private Map<OrderId, LedgerEntry> entries(Instant from, Instant until) {
@@ -134,21 +172,21 @@ class ProviderLedger implements Comparison {
     /// Reads one payment again from the database and from the provider, and returns the difference
     /// if there still is one.
     ///
+    /// @param reference the provider's id of the payment, in case this service has none
     /// @param entry the ledger's entry, which is used if the provider's lookup does not find the
     ///   payment
-    Optional<PaymentDifference> confirm(OrderId order, @Nullable LedgerEntry entry) {
+    private Optional<PaymentDifference> confirm(
+            OrderId order, @Nullable String reference, @Nullable LedgerEntry entry) {
         var payment = payments.find(order).orElse(null);
-        if (payment != null
-                && (payment.test() != mode.test()
-                        || payment.updatedAt().isAfter(clock.instant().minus(GRACE)))) {
+        if (payment != null && (payment.test() != mode.get().test() || hasJustChanged(payment))) {
             return Optional.empty();
         }
         // The refunds are read before the provider is asked, because one may be confirmed between
         // the two reads.
         long notRefunded = notRefundedByProvider(order);
         var latest =
-                find(payment == null ? new Charge(order, 0, 1, null) : payment.charge())
-                        .map(intent -> intent.entry(order))
+                find(chargeOf(order, payment, reference))
+                        .map(intent -> intent.entry(order).withReference(intent.reference()))
                         .orElse(entry);
         boolean isLeftToRefunds =
                 payment != null
@@ -158,7 +196,7 @@ class ProviderLedger implements Comparison {
                         && latest.amount() - latest.refunded() <= notRefunded;
         return isLeftToRefunds
                 ? Optional.empty()
-                : PaymentDifference.between(order, payment, latest, mode);
+                : PaymentDifference.between(order, payment, latest, mode.get());
     }
 
     /// Returns the sum of an order's refunds that the provider has not paid out: those that are
@@ -178,6 +216,20 @@ class ProviderLedger implements Comparison {
             find(payment.charge())
                     .ifPresent(intent -> disputes.update(payment.orderId(), intent.disputes()));
         }
+    }
+
+    /// Asks the provider about the money of an order, which this service need not know.
+    ///
+    /// @throws LedgerUnavailable if the provider does not answer
+    Optional<Intent> intentOf(OrderId order) {
+        var reference = differences.of(order).map(PaymentDifference::reference).orElse(null);
+        return find(chargeOf(order, payments.find(order).orElse(null), reference));
+    }
+
+    private static Charge chargeOf(
+            OrderId order, @Nullable Payment payment, @Nullable String reference) {
+        var charge = payment == null ? new Charge(order, 0, 1, null) : payment.charge();
+        return charge.reference() == null ? charge.withReference(reference) : charge;
     }
 
     private Optional<Intent> find(Charge charge) {

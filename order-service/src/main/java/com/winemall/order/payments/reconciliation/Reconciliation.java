@@ -1,13 +1,10 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.PaymentProvider.LedgerUnavailable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -62,19 +59,9 @@ public class Reconciliation {
     }
 
     private void reconcile(Instant now) {
-        Map<OrderId, PaymentDifference> found = new LinkedHashMap<>();
-        for (var difference : ledger.differences(now.minus(settings.window()), now)) {
-            found.put(difference.orderId(), difference);
-        }
-        // Differences from earlier runs are checked again, because their payments may be older than
-        // the window.
-        for (var order : differences.orders()) {
-            if (!found.containsKey(order)) {
-                ledger.confirm(order, null).ifPresent(it -> found.put(order, it));
-            }
-        }
+        var found = ledger.reconcile(settings.window());
         var next = schedule.next(now.atOffset(ZoneOffset.UTC).toZonedDateTime());
-        differences.store(found.values(), now, Objects.requireNonNull(next).toInstant());
+        differences.scheduleNext(Objects.requireNonNull(next).toInstant());
         (found.isEmpty() ? log.atInfo() : log.atWarn())
                 .addKeyValue("differences", found.size())
                 .log("payments compared with the provider");

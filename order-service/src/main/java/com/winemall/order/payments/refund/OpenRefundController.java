@@ -8,6 +8,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -82,5 +83,5 @@ class OpenRefundController {
     }
 
     /// @param settlement how it was paid, in words for the customer
-    record Settlement(@NotBlank @Size(max = 500) String settlement) {}
+    record Settlement(@NotBlank @Size(max = 500) String settlement) implements StrictBody {}
 }

@@ -3,6 +3,7 @@ package com.winemall.order.payments.refund;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.OrderBatch;
@@ -18,7 +19,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -31,24 +34,27 @@ class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds, OrderBa
     private static final Logger log = LoggerFactory.getLogger(RefundCalls.class);
 
     private final Refunds refunds;
+    private final Orders orders;
     private final OrderBatches batches;
     private final Payments payments;
-    private final RefundSteps steps;
+    private final Supplier<RefundSteps> steps;
     private final Clock clock;
 
     RefundCalls(
             Refunds refunds,
+            Orders orders,
             OrderBatches batches,
             Payments payments,
             PaymentProvider provider,
             DisputeHandler disputes,
-            PaymentMode mode,
+            Supplier<PaymentMode> mode,
             Clock clock) {
         super("refunds", CALLS_MAX, Refund.LEASE, clock);
         this.refunds = refunds;
+        this.orders = orders;
         this.batches = batches;
         this.payments = payments;
-        this.steps = new RefundSteps(provider, mode, disputes::updateAndList);
+        this.steps = () -> new RefundSteps(provider, mode.get(), disputes::updateAndList);
         this.clock = clock;
     }
 
@@ -76,7 +82,14 @@ class RefundCalls extends LeasedCalls<Refund> implements PaymentRefunds, OrderBa
 
     @Override
     protected void call(Refund refund) {
-        var answer = steps.next(refund, payments.find(refund.orderId()).orElseThrow());
+        var order = orders.find(refund.orderId()).orElseThrow();
+        var answer =
+                steps.get()
+                        .next(
+                                refund,
+                                payments.find(order.id()).orElseThrow(),
+                                refunds.of(Set.of(order.id())),
+                                order.isInDoubt());
         change(refund, rules -> rules.answered(refund, answer));
     }
 

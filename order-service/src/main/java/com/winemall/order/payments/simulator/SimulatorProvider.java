@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.order.payments.http.ProviderClient;
 import com.winemall.order.payments.http.ProviderClient.Reply;
+import com.winemall.settings.Providers;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.starter.web.WebhookSignatures;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -33,10 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// It answers 503 if it has done nothing, and 4xx if it refuses for good. After any other
 /// unsuccessful answer the operation may have happened.
 @Component
-@ConditionalOnProperty(
-        name = "winemall.payments.provider.kind",
-        havingValue = "SIMULATOR",
-        matchIfMissing = true)
+@ConditionalOnProperty(name = Providers.PAYMENTS, havingValue = "SIMULATOR")
 class SimulatorProvider implements PaymentProvider {
 
     private static final int CONFLICT = 409;
@@ -49,13 +48,13 @@ class SimulatorProvider implements PaymentProvider {
                     "whsec_dGhlc2UgcGF5bWVudHMgYXJlIGZvciB0aGUgbG9jYWwgbWFsbCBvbmx5");
 
     private final ProviderClient http;
-    private final PaymentMode mode;
+    private final Supplier<PaymentMode> mode;
     private final @Nullable WebhookSignatures signatures;
     private final JsonMapper json = JsonMapper.builder().build();
 
     SimulatorProvider(
             ProviderSettings settings,
-            PaymentMode mode,
+            Supplier<PaymentMode> mode,
             RestClient.Builder builder,
             ProviderGuard guard,
             Environment environment,
@@ -82,7 +81,7 @@ class SimulatorProvider implements PaymentProvider {
                         "amount",
                         charge.amount(),
                         "currency",
-                        mode.currency(),
+                        mode.get().currency(),
                         "returnTo",
                         returnTo);
         var reply =
@@ -107,9 +106,9 @@ class SimulatorProvider implements PaymentProvider {
                         "token",
                         token.value(),
                         "currency",
-                        mode.currency(),
+                        mode.get().currency(),
                         "test",
-                        mode.test());
+                        mode.get().test());
         var reply = post(charge, "authorization", charge.key("authorization"), body);
         if (reply.isDone()) {
             var reference = charge.orderId().toString();
@@ -239,7 +238,7 @@ class SimulatorProvider implements PaymentProvider {
     /// Intents of earlier versions have no currency.
     private PaymentMode mode(JsonNode intent) {
         return new PaymentMode(
-                intent.at("/terms/currency").asString(mode.currency()),
+                intent.at("/terms/currency").asString(mode.get().currency()),
                 intent.at("/terms/test").asBoolean(false));
     }
 

@@ -23,12 +23,16 @@ final class StripeAmounts {
     /// @throws InvalidSetting if the currency has a smaller unit than Stripe can charge, as MGA and
     ///   the currencies with three decimals do
     static void requireChargeable(String currency) {
-        if (extraDigits(currency) < 0) {
+        if (!isChargeable(currency)) {
             throw new InvalidSetting(
                     "winemall.shop.currency",
                     "has a smaller unit than Stripe can charge",
                     "Sell in another currency, or by another payment provider");
         }
+    }
+
+    static boolean isChargeable(String currency) {
+        return extraDigits(currency) >= 0;
     }
 
     static long toStripe(long minorUnits, String currency) {

@@ -137,6 +137,10 @@ final class StripeCalls {
             return reason().equals("resource_missing");
         }
 
+        boolean isKeyRefused() {
+            return getCause() instanceof AuthenticationException;
+        }
+
         String reason() {
             return String.valueOf(getMessage());
         }

@@ -88,7 +88,7 @@ final class StripeEvents {
     static Optional<LedgerEntry> entry(String object) {
         var json = JSON.readTree(object);
         var money =
-                json.path("object").asString("").equals("charge")
+                isCharge(json)
                         ? Optional.of(
                                 json.path("refunded").asBoolean() ? Money.RETURNED : Money.CAPTURED)
                         : money(json.path("status").asString(""));
@@ -102,7 +102,12 @@ final class StripeEvents {
                 money,
                 StripeAmounts.fromStripe(object.path("amount").asLong(), currency),
                 StripeAmounts.fromStripe(object.path("amount_refunded").asLong(0), currency),
-                mode(currency, object.path("livemode").asBoolean()));
+                mode(currency, object.path("livemode").asBoolean()),
+                object.path(isCharge(object) ? "payment_intent" : "id").asStringOpt().orElse(null));
+    }
+
+    private static boolean isCharge(JsonNode object) {
+        return object.path("object").asString("").equals("charge");
     }
 
     static PaymentMode mode(String currency, boolean isLive) {

@@ -13,7 +13,9 @@ import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.Providers;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.Secret;
 import java.net.URI;
@@ -24,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -36,7 +39,7 @@ import org.springframework.stereotype.Component;
 /// An order has one open PaymentIntent. If the order's total changes, that PaymentIntent is
 /// cancelled before the next one is created.
 @Component
-@ConditionalOnProperty(name = "winemall.payments.provider.kind", havingValue = "STRIPE")
+@ConditionalOnProperty(name = Providers.PAYMENTS, havingValue = "STRIPE")
 class StripeProvider implements PaymentProvider {
 
     private static final String SETTINGS = "winemall.payments.stripe.";
@@ -46,17 +49,20 @@ class StripeProvider implements PaymentProvider {
     private final String shop;
     private final String publishableKey;
     private final String webhookSecret;
-    private final PaymentMode mode;
+    private final Supplier<PaymentMode> mode;
+    private final CurrentSettings merchant;
     private final Clock clock;
 
     /// @throws InvalidSetting if a setting without a default is missing, or does not suit the shop
     StripeProvider(
             StripeSettings settings,
             ShopUrl shop,
-            PaymentMode mode,
+            CurrentSettings merchant,
+            Supplier<PaymentMode> mode,
             ProviderGuard guard,
             Clock clock) {
         this.mode = mode;
+        this.merchant = merchant;
         this.clock = clock;
         this.shop =
                 InvalidSetting.require(
@@ -64,10 +70,15 @@ class StripeProvider implements PaymentProvider {
         this.publishableKey = require("publishable-key", settings.publishableKey());
         this.webhookSecret = require("webhook-secret", Secret.valueOf(settings.webhookSecret()));
         var secretKey = require("secret-key", Secret.valueOf(settings.secretKey()));
-        requireMode("secret-key", secretKey, mode);
-        requireMode("publishable-key", publishableKey, mode);
-        StripeAmounts.requireChargeable(mode.currency());
+        requireMode("secret-key", secretKey, mode.get());
+        requireMode("publishable-key", publishableKey, mode.get());
+        StripeAmounts.requireChargeable(mode.get().currency());
         this.calls = new StripeCalls(settings, secretKey, guard);
+    }
+
+    @Override
+    public boolean canCharge(String currency) {
+        return StripeAmounts.isChargeable(currency);
     }
 
     private static void requireMode(String setting, String key, PaymentMode mode) {
@@ -101,11 +112,11 @@ class StripeProvider implements PaymentProvider {
     }
 
     private String currency() {
-        return mode.currency().toLowerCase(Locale.ROOT);
+        return mode.get().currency().toLowerCase(Locale.ROOT);
     }
 
     private long amountOf(Charge charge) {
-        return StripeAmounts.toStripe(charge.amount(), mode.currency());
+        return StripeAmounts.toStripe(charge.amount(), mode.get().currency());
     }
 
     @Override
@@ -137,6 +148,8 @@ class StripeProvider implements PaymentProvider {
                 PaymentIntentCreateParams.builder()
                         .setAmount(amountOf(charge))
                         .setCurrency(currency())
+                        .setDescription(
+                                merchant.get().look().name() + " " + charge.orderId().number())
                         .setCaptureMethod(PaymentIntentCreateParams.CaptureMethod.MANUAL)
                         .addAllowedPaymentMethodType(
                                 PaymentIntentCreateParams.AllowedPaymentMethodType.CARD)
@@ -234,7 +247,7 @@ class StripeProvider implements PaymentProvider {
         var params =
                 RefundCreateParams.builder()
                         .setPaymentIntent(idOf(charge))
-                        .setAmount(StripeAmounts.toStripe(request.amount(), mode.currency()))
+                        .setAmount(StripeAmounts.toStripe(request.amount(), mode.get().currency()))
                         .putMetadata(StripeRecords.PART, request.name())
                         .putMetadata(StripeEvents.ORDER, charge.orderId().toString())
                         .build();
@@ -337,7 +350,7 @@ class StripeProvider implements PaymentProvider {
             return new LedgerPage(
                     entries, events.getHasMore() ? events.getData().getLast().getId() : null);
         } catch (StripeCalls.Failure e) {
-            throw new LedgerUnavailable(e.reason());
+            throw new LedgerUnavailable(e.reason(), e.isKeyRefused());
         }
     }
 

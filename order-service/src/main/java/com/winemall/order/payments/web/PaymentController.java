@@ -18,9 +18,11 @@ import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.PayOrderHandler;
+import com.winemall.order.shop.RewindGate;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
@@ -48,6 +50,7 @@ class PaymentController {
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
     private final Orders orders;
+    private final RewindGate rewinds;
     private final OrderBatches batches;
     private final PayerListener payers;
 
@@ -55,11 +58,13 @@ class PaymentController {
             PayOrderHandler paying,
             PaymentProvider provider,
             Orders orders,
+            RewindGate rewinds,
             OrderBatches batches,
             PayerListener payers) {
         this.paying = paying;
         this.provider = provider;
         this.orders = orders;
+        this.rewinds = rewinds;
         this.batches = batches;
         this.payers = payers;
     }
@@ -74,6 +79,8 @@ class PaymentController {
             @PathVariable UUID id,
             @Valid @RequestBody(required = false) @Nullable Start body,
             HttpServletRequest request) {
+        requireProvider();
+        rewinds.requireSelling();
         var order =
                 orders.find(new OrderId(id))
                         .filter(found -> found.customerId().equals(caller.id()))
@@ -114,6 +121,8 @@ class PaymentController {
     @ApiResponse(responseCode = "202", description = "Still PAYING", useReturnTypeSchema = true)
     ResponseEntity<OrderView> pay(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentRequest body) {
+        requireProvider();
+        rewinds.requireSelling();
         var command = new PayOrder(new OrderId(id), caller.id(), new PaymentToken(body.token()));
         return switch (paying.handle(command)) {
             case Outcome.Taken(var order) -> {
@@ -144,6 +153,14 @@ class PaymentController {
                             "Many customers are paying. Try again in a moment");
             case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
         };
+    }
+
+    private void requireProvider() {
+        if (!provider.isSetUp()) {
+            throw new ProblemException(
+                    OrderProblem.PAYMENTS_NOT_SET_UP,
+                    "The merchant has not set up a payment provider, so nothing was charged");
+        }
     }
 
     private static ResponseEntity<OrderView> taken(Order order) {
@@ -201,7 +218,8 @@ class PaymentController {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> parameters) {}
 
     /// @param token of the payment provider
-    record PaymentRequest(@NotNull Method method, @NotBlank @Size(max = 2000) String token) {}
+    record PaymentRequest(@NotNull Method method, @NotBlank @Size(max = 2000) String token)
+            implements StrictBody {}
 
     enum Method {
         CARD

@@ -80,6 +80,7 @@ class AllocationController {
                                 Objects.requireNonNull(plan.price()),
                                 plan.endsAt(),
                                 stage(allocation),
+                                plan.message(),
                                 allocation.cancellationMessage(),
                                 ShareView.of(share, holdings)));
     }
@@ -127,6 +128,7 @@ class AllocationController {
     }
 
     /// @param price of one unit in minor units
+    /// @param message the merchant's words about the offer
     /// @param calledOff the merchant's message, if the allocation was cancelled
     record OwnAllocation(
             EventId eventId,
@@ -135,6 +137,7 @@ class AllocationController {
             long price,
             Instant endsAt,
             Stage status,
+            @Nullable String message,
             @Nullable String calledOff,
             @JsonUnwrapped ShareView share) {}
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An allocation as staff see it.
 ///
+/// @param message the merchant's words in its offers
 /// @param available the units that product-service has for the allocation; present only if they are
 ///   too few
 /// @param totals absent in lists
@@ -26,6 +27,7 @@ record AllocationView(
         Instant startsAt,
         Instant endsAt,
         Leftover leftover,
+        @Nullable String message,
         AllocationStatus status,
         @Nullable Integer available,
         @Nullable AllocationTotals totals) {
@@ -41,6 +43,7 @@ record AllocationView(
                 plan.startsAt(),
                 plan.endsAt(),
                 allocation.leftover(),
+                plan.message(),
                 AllocationStatus.of(allocation),
                 allocation.missing() > 0 ? allocation.available() : null,
                 holdings == null ? null : AllocationTotals.of(allocation, holdings));

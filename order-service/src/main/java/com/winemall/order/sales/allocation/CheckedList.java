@@ -68,9 +68,7 @@ record CheckedList(List<CheckedRow> rows) {
         if (member == null) {
             return Fault.NO_MEMBER;
         }
-        // An unconfirmed address does not count, because a person can sign up with another person's
-        // address.
-        if (!member.emailConfirmed()) {
+        if (!member.belongsToAddress()) {
             return Fault.NOT_CONFIRMED;
         }
         if (!isNew) {

@@ -18,6 +18,11 @@ import com.winemall.order.sales.web.SaleViews;
 import com.winemall.order.shop.Holidays;
 import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
+import com.winemall.order.shop.RewindGate;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.FilePreview;
+import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.AgeCheck;
@@ -26,6 +31,7 @@ import com.winemall.starter.web.CsvWriter;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -67,6 +73,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 class ListController {
 
     private static final String CSV = "text/csv";
+    private static final String FILE = MediaType.APPLICATION_OCTET_STREAM_VALUE;
     private static final String HEADER =
             "email,name,quantity,taken,declined,wished,granted,given,paid";
 
@@ -81,6 +88,8 @@ class ListController {
     private final Idempotency idempotency;
     private final Clock clock;
     private final Holidays holidays;
+    private final ColumnChoices choices;
+    private final RewindGate rewinds;
 
     ListController(
             Allocations allocations,
@@ -93,8 +102,11 @@ class ListController {
             Members members,
             Idempotency idempotency,
             Clock clock,
-            Holidays holidays) {
+            Holidays holidays,
+            ColumnChoices choices,
+            RewindGate rewinds) {
         this.holidays = holidays;
+        this.rewinds = rewinds;
         this.allocations = allocations;
         this.sales = sales;
         this.known = known;
@@ -105,6 +117,7 @@ class ListController {
         this.members = members;
         this.idempotency = idempotency;
         this.clock = clock;
+        this.choices = choices;
     }
 
     /// Returns each customer's share and orders, in the order of the list.
@@ -168,25 +181,51 @@ class ListController {
         return set(id, check(id, rows, request), caller);
     }
 
-    @PutMapping(consumes = CSV)
+    @PutMapping(consumes = {CSV, FILE})
     AllocationView upload(
             Caller caller,
             HttpServletRequest request,
             @PathVariable UUID id,
+            ColumnChoice choice,
             @RequestBody byte[] file) {
-        var rows = ListFile.read(file);
+        var rows = read(file, choice);
         if (rows.isEmpty()) {
             throw ProblemException.invalid("body", "must have a row with an address");
         }
         return set(id, check(id, rows, request), caller);
     }
 
-    /// Shows how a file would be read, and which member each row names. It changes nothing.
+    @Operation(summary = "Show the columns of a file for an allocation")
+    @PostMapping(
+            path = "/columns",
+            consumes = {CSV, FILE})
+    FilePreview columns(@PathVariable UUID id, ColumnChoice choice, @RequestBody byte[] file) {
+        known.allocation(id);
+        return choices.preview(ListFile.LAYOUT, Sheets.read(file), choice);
+    }
+
+    /// Shows how a file would be read, and which member each row names. It changes nothing of the
+    /// allocation, but a choice of columns is remembered.
     @Operation(summary = "Check a list for an allocation without saving it")
-    @PostMapping(path = "/preview", consumes = CSV)
+    @PostMapping(
+            path = "/preview",
+            consumes = {CSV, FILE})
     CheckedList preview(
-            HttpServletRequest request, @PathVariable UUID id, @RequestBody byte[] file) {
-        return check(id, ListFile.read(file), request);
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            ColumnChoice choice,
+            @RequestBody byte[] file) {
+        return check(id, read(file, choice), request);
+    }
+
+    private List<ListFile.Row> read(byte[] file, ColumnChoice choice) {
+        return ListFile.rows(
+                Sheets.read(file),
+                table -> {
+                    var mapped = choices.read(ListFile.LAYOUT, table, choice);
+                    choices.remember(mapped);
+                    return mapped;
+                });
     }
 
     private CheckedList check(UUID id, List<ListFile.Row> rows, HttpServletRequest request) {
@@ -263,6 +302,7 @@ class ListController {
             @PathVariable UUID id,
             @Valid @RequestBody NewGrant body) {
         holidays.requireOpen();
+        rewinds.requireSelling();
         var member =
                 members.withEmails(List.of(body.email().strip()), authorization(request)).stream()
                         .filter(Member::emailConfirmed)
@@ -322,7 +362,8 @@ class ListController {
 
     record NewGrant(
             @NotBlank @Size(max = 254) String email,
-            @NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity) {}
+            @NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
+            implements StrictBody {}
 
     /// @param email absent for a former customer
     record ListedShare(

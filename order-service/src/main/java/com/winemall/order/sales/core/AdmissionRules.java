@@ -18,6 +18,14 @@ sealed interface AdmissionRules permits PoolRules, ListRules {
     /// The sale has got more units, and its plan has the new quantity.
     void grown(int moreUnits);
 
+    /// Stops promising these units, unless customers have them or were offered them. The plan still
+    /// has the old quantity.
+    Optional<Refusal> shrink(int fewerUnits);
+
+    /// Moves the end of an open sale if customers could not act while the shop was closed. A
+    /// release keeps its times, because none of its units is a customer's yet.
+    default void skipClosedDays() {}
+
     /// Does what is due while the sale is open, and returns when to be called next.
     Instant keepTimes();
 

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// An order that draws from an allocation: its entry in the log, and what has become of it.
 ///
 /// @param action TAKEN, GRANTED or GIVEN
+/// @param quantity the units that were ordered, also if the order has given up some of them; in the
+///   state WRITTEN_OFF, only those that are lost
 public record Draw(
         LogEntry.Action action,
         CustomerId customerId,
@@ -31,14 +33,23 @@ public record Draw(
         PAID,
         /// The order has ended; the saga has not confirmed that its units are back.
         ENDING,
+        /// The order has ended, and some of its units do not come back, for example because they
+        /// broke.
+        WRITTEN_OFF,
         ENDED;
 
         /// @param hasUnits false once the saga of an ended order has ended, too
-        public static State of(OrderStatus status, boolean hasUnits) {
+        /// @param hasWrittenOff whether units of the order are not for sale again
+        public static State of(OrderStatus status, boolean hasUnits, boolean hasWrittenOff) {
             return switch (status) {
                 case PENDING, RESERVED, NOTPAYED, PAYING -> UNPAID;
                 case PREPARING, SHIPPING, DELIVERED, READY, COLLECTED -> PAID;
-                case STOCK_OUT, TIMEOUT, CANCELLED -> hasUnits ? ENDING : ENDED;
+                case STOCK_OUT, TIMEOUT, CANCELLED -> {
+                    if (hasUnits) {
+                        yield ENDING;
+                    }
+                    yield hasWrittenOff ? WRITTEN_OFF : ENDED;
+                }
             };
         }
     }

@@ -63,9 +63,14 @@ public final class Holdings {
         return units(drawsOf(customer).stream(), it -> it.action() == action && it.hasUnits());
     }
 
-    /// The units in a customer's orders of one kind that have not ended.
+    /// The units in a customer's orders of one kind that have not ended, and those that ended
+    /// orders have written off.
     public int ordered(CustomerId customer, Action action) {
-        return units(drawsOf(customer).stream(), it -> it.action() == action && it.isLive());
+        return units(
+                drawsOf(customer).stream(),
+                it ->
+                        it.action() == action
+                                && (it.isLive() || it.state() == Draw.State.WRITTEN_OFF));
     }
 
     public int units(Predicate<Draw> which) {

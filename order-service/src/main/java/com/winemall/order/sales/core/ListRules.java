@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +104,7 @@ public final class ListRules implements AdmissionRules {
         if (areOffersOut()) {
             tell(ticket ->
                     new QueueEvent.AllocationWithdrawn(
-                            sale.id, customer, ticket, sale.plan.name(), sale.now));
+                            sale.id, customer, ticket, sale.plan.name(), sale.now, sale.wine()));
         }
     }
 
@@ -144,6 +145,39 @@ public final class ListRules implements AdmissionRules {
         allotted();
     }
 
+    /// Staff lower the shares first if the list has promised these units.
+    @Override
+    public Optional<Refusal> shrink(int fewerUnits) {
+        if (fewerUnits > free()) {
+            return Optional.of(new Refusal.LessThanPromised(sale.plan.quantity() - free()));
+        }
+        list.note(Action.ALLOTTED, null, sale.plan.quantity() - fewerUnits, null);
+        return Optional.empty();
+    }
+
+    /// Moves the end by the closed days since the offers were sent, or since now if they are about
+    /// to be. Customers who have not decided get their offer again, with the new end.
+    @Override
+    public void skipClosedDays() {
+        var offers = sale.offers;
+        var closed = sale.context.closedDays();
+        var since =
+                Objects.requireNonNullElse(
+                        offers.countFrom(), Objects.requireNonNullElse(offers.sentAt(), sale.now));
+        if (sale.now.isBefore(sale.plan.startsAt()) || !closed.lastEnd().isAfter(since)) {
+            return;
+        }
+        sale.offers =
+                new Sale.Offers(
+                        offers.sentAt(), offers.reminded(), offers.ticket(), closed.lastEnd());
+        var end = closed.postpone(sale.plan.endsAt(), since);
+        if (end.isAfter(sale.plan.endsAt())) {
+            setPlan(sale.plan.between(sale.plan.startsAt(), end));
+            setReminded(false);
+            holdings().shares().stream().filter(this::isUndecided).forEach(this::offer);
+        }
+    }
+
     @Override
     public Instant keepTimes() {
         if (sale.offers.sentAt() == null) {
@@ -159,9 +193,19 @@ public final class ListRules implements AdmissionRules {
     }
 
     private void sendOffers() {
-        sale.offers = new Sale.Offers(sale.now, false, sale.offers.ticket());
+        sale.offers =
+                new Sale.Offers(sale.now, false, sale.offers.ticket(), sale.offers.countFrom());
         list.note(Action.OPENED, null, holdings().listed(), null);
         holdings().shares().forEach(this::offer);
+    }
+
+    /// Sends these customers their offers again, because the first ones were lost.
+    public void offerAgain(Set<CustomerId> customers) {
+        if (!sale.isOver()) {
+            holdings().shares().stream()
+                    .filter(it -> customers.contains(it.customerId()))
+                    .forEach(this::offer);
+        }
     }
 
     private void offer(Share share) {
@@ -175,8 +219,18 @@ public final class ListRules implements AdmissionRules {
                             share.quantity(),
                             price(),
                             sale.plan.endsAt(),
-                            sale.now));
+                            sale.now,
+                            sale.wine(),
+                            packSize(),
+                            sale.plan.productId(),
+                            sale.plan.message()));
         }
+    }
+
+    /// Returns null for single bottles.
+    private @Nullable Integer packSize() {
+        int size = sale.context.packSizes().applyAsInt(sale.plan.productId());
+        return size > 1 ? size : null;
     }
 
     private Instant reminderTime() {
@@ -185,13 +239,18 @@ public final class ListRules implements AdmissionRules {
         return end.minus(Collections.min(List.of(half, REMINDER_LEAD)));
     }
 
-    /// A customer who has taken a part of the share, or has declined it, needs no reminder.
+    /// A customer who has taken a part of the share, or has declined it, has decided.
+    private boolean isUndecided(Share share) {
+        boolean hasDecided =
+                share.declined() || holdings().ordered(share.customerId(), Action.TAKEN) > 0;
+        return share.quantity() > 0 && !hasDecided && !share.removed() && !share.hasLeft();
+    }
+
     private void remind() {
         setReminded(true);
         for (var share : holdings().shares()) {
             var customer = share.customerId();
-            boolean hasDecided = share.declined() || holdings().ordered(customer, Action.TAKEN) > 0;
-            if (share.quantity() > 0 && !hasDecided && !share.removed() && !share.hasLeft()) {
+            if (isUndecided(share)) {
                 list.note(Action.REMINDED, customer, share.quantity(), null);
                 tell(ticket ->
                         new QueueEvent.AllocationEnding(
@@ -202,7 +261,9 @@ public final class ListRules implements AdmissionRules {
                                 share.quantity(),
                                 price(),
                                 sale.plan.endsAt(),
-                                sale.now));
+                                sale.now,
+                                sale.wine(),
+                                packSize()));
             }
         }
     }
@@ -219,7 +280,7 @@ public final class ListRules implements AdmissionRules {
                     "The offers were sent: name and start stay, and the end can only be later");
         }
         int listed = holdings().listed();
-        return next.quantity() < listed
+        return sale.status() == SaleStatus.SCHEDULED && next.quantity() < listed
                 ? Optional.of(new Refusal.TooFewUnits(listed, next.quantity()))
                 : Optional.empty();
     }
@@ -290,7 +351,12 @@ public final class ListRules implements AdmissionRules {
     /// @param notice is made with a ticket that no earlier notice of this sale has
     void tell(LongFunction<QueueEvent> notice) {
         var offers = sale.offers;
-        sale.offers = new Sale.Offers(offers.sentAt(), offers.reminded(), offers.ticket() + 1);
+        sale.offers =
+                new Sale.Offers(
+                        offers.sentAt(),
+                        offers.reminded(),
+                        offers.ticket() + 1,
+                        sale.offers.countFrom());
         sale.effects.notices().add(notice.apply(sale.offers.ticket()));
     }
 
@@ -299,7 +365,12 @@ public final class ListRules implements AdmissionRules {
     }
 
     private void setReminded(boolean reminded) {
-        sale.offers = new Sale.Offers(sale.offers.sentAt(), reminded, sale.offers.ticket());
+        sale.offers =
+                new Sale.Offers(
+                        sale.offers.sentAt(),
+                        reminded,
+                        sale.offers.ticket(),
+                        sale.offers.countFrom());
     }
 
     /// An allocation shows its customers the times at which it really starts and ends.

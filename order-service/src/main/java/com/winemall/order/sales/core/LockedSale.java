@@ -2,12 +2,15 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
@@ -46,10 +49,12 @@ public final class LockedSale {
     Sale.Offers offers;
 
     private SaleStatus status;
+    private @Nullable LocalizedText wine;
     private Leftover leftover;
     private int requests;
     private @Nullable Integer growsTo;
     private @Nullable Integer available;
+    private Shrinkage shrinkage;
     private @Nullable SaleCancellation cancellation;
     private @Nullable Instant dueAt;
     private @Nullable Instant deletedAt;
@@ -65,10 +70,12 @@ public final class LockedSale {
         opensAt = stored.opensAt();
         offers = stored.offers();
         status = stored.status();
+        wine = stored.wine();
         leftover = stored.leftover();
         requests = stored.requests();
         growsTo = stored.growsTo();
         available = stored.available();
+        shrinkage = stored.shrinkage();
         cancellation = stored.cancellation();
         dueAt = stored.dueAt();
         deletedAt = stored.deletedAt();
@@ -92,18 +99,18 @@ public final class LockedSale {
     }
 
     /// Changes the plan. Once the allotment is requested, the wine and the price stay. A larger
-    /// quantity then counts when product-service has set the units aside.
+    /// quantity then counts when product-service has set the units aside. A smaller one counts at
+    /// once, and the other units go back to the stock.
     public Optional<Refusal> replan(SalePlan next) {
         if (isOver()) {
             return Refusal.wrongStatus("The plan cannot change after the end");
         }
         boolean grows = next.quantity() > plan.quantity();
         if (status == SaleStatus.ALLOTTING && grows) {
-            return Refusal.wrongStatus("Units are being set aside; try again in a moment");
+            return unitsAreOnTheirWay();
         }
-        if (status != SaleStatus.SCHEDULED && !next.canGrowFrom(plan)) {
-            return Refusal.wrongStatus(
-                    "The units are set aside: wine and price stay, and the quantity can only grow");
+        if (status != SaleStatus.SCHEDULED && !next.hasWineAndPriceOf(plan)) {
+            return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
         }
         var refusal = admission.whyNotChangedTo(next);
         if (refusal.isPresent()) {
@@ -116,7 +123,9 @@ public final class LockedSale {
             earmark();
             return Optional.empty();
         }
-        refusal = admission.adjustTo(next);
+        int fewer = plan.quantity() - next.quantity();
+        refusal = fewer > 0 ? shrinkTo(shrinkage.givingBack(fewer)) : Optional.empty();
+        refusal = refusal.or(() -> admission.adjustTo(next));
         if (refusal.isEmpty() && status == SaleStatus.OPEN) {
             if (grows) {
                 growsTo = next.quantity();
@@ -125,6 +134,45 @@ public final class LockedSale {
             keepOpen();
         }
         return refusal;
+    }
+
+    /// Writes off units of the sale that have broken or are missing. They leave the stock without
+    /// being for sale in between.
+    public Optional<Refusal> writeOff(int units, String reason) {
+        if (status == SaleStatus.SCHEDULED) {
+            return Refusal.wrongStatus(
+                    "The sale is only planned: lower its quantity, then correct the stock");
+        }
+        if (hasReturnedUnits()) {
+            return Refusal.wrongStatus("The rest has left the sale; correct the stock instead");
+        }
+        var refusal = shrinkTo(shrinkage.writingOff(units, reason));
+        if (refusal.isEmpty() && status == SaleStatus.OPEN) {
+            keepOpen();
+        } else if (refusal.isEmpty()) {
+            effects.commands().add(reduceAllotment());
+            reconsiderKeptUnits();
+        }
+        return refusal;
+    }
+
+    /// The sale stops promising the units before product-service takes them, so every order finds
+    /// its units whenever that happens.
+    private Optional<Refusal> shrinkTo(Shrinkage next) {
+        if (status == SaleStatus.ALLOTTING || growsTo != null) {
+            return unitsAreOnTheirWay();
+        }
+        int fewer = next.units() - shrinkage.units();
+        var refusal = admission.shrink(fewer);
+        if (refusal.isEmpty()) {
+            plan = plan.withQuantity(plan.quantity() - fewer);
+            shrinkage = next;
+        }
+        return refusal;
+    }
+
+    private static Optional<Refusal> unitsAreOnTheirWay() {
+        return Refusal.wrongStatus("Units are being set aside; try again in a moment");
     }
 
     /// Opens the sale now, or as soon as it has its units.
@@ -164,6 +212,26 @@ public final class LockedSale {
         }
         close();
         reconsiderKeptUnits();
+    }
+
+    /// Asks product-service again for the units that the sale should have, because that service has
+    /// lost the first request.
+    public void repeatRequest() {
+        switch (status) {
+            case SCHEDULED -> {
+                newRequest();
+                earmark();
+            }
+            case OPEN, CLOSING, SETTLED, KEPT -> {
+                requests++;
+                effects.commands().add(allotStock());
+                if (shrinkage.units() > 0) {
+                    effects.commands().add(reduceAllotment());
+                }
+            }
+            case ALLOTTING -> effects.commands().add(allotStock());
+            case RETURNING, CLOSED -> effects.commands().add(returnAllotment());
+        }
     }
 
     /// Hides a sale that was planned by mistake (ADR 50), and returns its units to the stock.
@@ -249,18 +317,27 @@ public final class LockedSale {
         }
     }
 
+    /// Moves the end of an open allocation by the closed days that it has not been moved for yet.
+    public void skipClosedDays() {
+        if (status == SaleStatus.OPEN) {
+            keepOpen();
+        }
+    }
+
     private void keepOpen() {
+        admission.skipClosedDays();
         if (isOver()) {
             end();
             return;
         }
         var next = admission.keepTimes();
-        if (growsTo == null) {
-            dueAt = next;
-        } else {
-            effects.commands().add(allotStock());
-            dueAt = earlier(next, now.plus(times.answerTimeout()));
+        if (!shrinkage.confirmed()) {
+            effects.commands().add(reduceAllotment());
         }
+        if (growsTo != null) {
+            effects.commands().add(allotStock());
+        }
+        dueAt = current().awaitsUnits() ? earlier(next, now.plus(times.answerTimeout())) : next;
     }
 
     private void end() {
@@ -342,7 +419,8 @@ public final class LockedSale {
                                     0,
                                     plan.name(),
                                     running.message(),
-                                    running.requestedAt()));
+                                    running.requestedAt(),
+                                    wine));
         }
         if (!orders.isEmpty() || !customers.isEmpty()) {
             return running.after(customers, now);
@@ -362,10 +440,10 @@ public final class LockedSale {
         }
         switch (reply) {
             case StockEarmarked earmarked -> earmarked(earmarked.quantity());
-            case StockAllotted allotted when status == SaleStatus.ALLOTTING ->
-                    allotted(allotted.price());
-            case StockAllotted allotted -> grown(allotted.quantity());
-            case AllotmentRejected rejected -> rejected(rejected.available());
+            case StockAllotted allotted when status == SaleStatus.ALLOTTING -> allotted(allotted);
+            case StockAllotted allotted -> grown(allotted.quantity() - shrinkage.units());
+            case AllotmentReduced _ -> shrinkage = shrinkage.asConfirmed();
+            case AllotmentRejected rejected -> rejected(rejected.available() - shrinkage.units());
             case AllotmentReturned returned -> {
                 status = SaleStatus.CLOSED;
                 dueAt = null;
@@ -376,13 +454,16 @@ public final class LockedSale {
     }
 
     private boolean awaits(AllotmentReply reply) {
+        if (reply instanceof AllotmentReduced reduced) {
+            return !shrinkage.confirmed() && reduced.quantity() >= shrinkage.units();
+        }
         return switch (status) {
             case SCHEDULED -> answers(reply, earmarkStock());
             case ALLOTTING -> answers(reply, allotStock());
-            // An allotment only grows, so any answer with more units is true.
+            // The units that a sale has ever got only grow, so any answer with more is true.
             case OPEN, CLOSING ->
                     reply instanceof StockAllotted allotted
-                            ? allotted.quantity() > plan.quantity()
+                            ? allotted.quantity() > plan.quantity() + shrinkage.units()
                                     && (status == SaleStatus.OPEN || growsTo != null)
                             : growsTo != null && answers(reply, allotStock());
             case RETURNING -> answers(reply, returnAllotment());
@@ -407,8 +488,9 @@ public final class LockedSale {
         }
     }
 
-    private void allotted(long price) {
-        plan = plan.pricedAt(price);
+    private void allotted(StockAllotted reply) {
+        plan = plan.pricedAt(reply.price());
+        wine = reply.wine();
         status = SaleStatus.OPEN;
         available = null;
         admission.allotted();
@@ -495,7 +577,7 @@ public final class LockedSale {
     }
 
     private AllotmentCommand allotStock() {
-        int quantity = Objects.requireNonNullElse(growsTo, plan.quantity());
+        int quantity = Objects.requireNonNullElse(growsTo, plan.quantity()) + shrinkage.units();
         return new AllotStock(
                 new CommandId(id + "/allotment/" + requests),
                 id,
@@ -504,8 +586,26 @@ public final class LockedSale {
                 plan.price());
     }
 
+    private AllotmentCommand reduceAllotment() {
+        return new ReduceAllotment(
+                new CommandId(id + "/reduction/" + shrinkage.units()),
+                id,
+                shrinkage.givenBack(),
+                shrinkage.writtenOff(),
+                shrinkage.reason());
+    }
+
+    /// Repeats what was written off, so that it does not go on sale if this command arrives first.
     private AllotmentCommand returnAllotment() {
-        return new ReturnAllotment(new CommandId(id + "/return"), id, leftover.releaseId());
+        return new ReturnAllotment(
+                new CommandId(id + "/return"),
+                id,
+                leftover.releaseId(),
+                shrinkage.writtenOff() == 0 ? null : shrinkage.writtenOff());
+    }
+
+    @Nullable LocalizedText wine() {
+        return wine;
     }
 
     SaleStatus status() {
@@ -532,12 +632,14 @@ public final class LockedSale {
                 id,
                 stored.kind(),
                 plan,
+                wine,
                 leftover,
                 status,
                 opensAt,
                 requests,
                 growsTo,
                 available,
+                shrinkage,
                 offers,
                 cancellation,
                 dueAt,

@@ -96,7 +96,7 @@ public final class LockedShare {
                 : Optional.of(new Refusal.Ended(sale.plan().endsAt()));
     }
 
-    /// Returns the units of the share that are in no live order.
+    /// Returns the units of the share that are neither in a live order nor written off.
     private int left() {
         return share().quantity() - own.ordered(customer, Action.TAKEN);
     }

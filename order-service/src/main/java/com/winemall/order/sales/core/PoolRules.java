@@ -36,6 +36,19 @@ final class PoolRules implements AdmissionRules {
         pools().grow(sale.id, moreUnits);
     }
 
+    /// The pool decides, because entries do not take the sale's lock.
+    @Override
+    public Optional<Refusal> shrink(int fewerUnits) {
+        if (pools().shrink(sale.id, fewerUnits)) {
+            return Optional.empty();
+        }
+        int taken = pools().taken(sale.id);
+        return taken > sale.plan.quantity() - fewerUnits
+                ? Optional.of(new Refusal.LessThanPromised(taken))
+                : Refusal.wrongStatus(
+                        "The release has ended; correct the stock once its rest is back");
+    }
+
     @Override
     public Instant keepTimes() {
         return sale.plan.endsAt();

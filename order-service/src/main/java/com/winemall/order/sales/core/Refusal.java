@@ -30,6 +30,11 @@ public sealed interface Refusal {
     /// @param available the most that could be promised
     record TooFewUnits(int wanted, int available) implements Refusal {}
 
+    /// The sale cannot shrink that far.
+    ///
+    /// @param promised the units that customers have ordered or were offered
+    record LessThanPromised(int promised) implements Refusal {}
+
     /// @param row of the new list, from 0
     record LessThanTaken(int row, int taken) implements Refusal {}
 

@@ -16,6 +16,13 @@ public interface ReleasePools {
 
     void grow(EventId release, int moreUnits);
 
+    /// @return false if the pool has closed, or if admissions have these units; nothing has changed
+    ///   then
+    boolean shrink(EventId release, int fewerUnits);
+
+    /// Returns the units of the admissions that are held or sold.
+    int taken(EventId release);
+
     /// @return false if the pool has closed already
     boolean closeAt(EventId release, Instant end);
 

@@ -1,6 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id also names its allotment in product-service, and is the `eventId` of its orders
 /// @param plan has no price until the units are allotted, if they are sold at the list price
+/// @param wine its title for the mails; absent until the units are allotted
 /// @param opensAt the actual start, which an operator may bring forward
 /// @param requests how often it has asked product-service for units; part of each command's id
 /// @param growsTo the larger quantity that it has asked for, until product-service has answered
@@ -22,12 +24,14 @@ public record Sale(
         EventId id,
         SaleKind kind,
         SalePlan plan,
+        @Nullable LocalizedText wine,
         Leftover leftover,
         SaleStatus status,
         Instant opensAt,
         int requests,
         @Nullable Integer growsTo,
         @Nullable Integer available,
+        Shrinkage shrinkage,
         Offers offers,
         @Nullable SaleCancellation cancellation,
         @Nullable Instant dueAt,
@@ -41,12 +45,14 @@ public record Sale(
                 id,
                 kind,
                 plan,
+                null,
                 leftover,
                 SaleStatus.SCHEDULED,
                 plan.startsAt(),
                 0,
                 null,
                 null,
+                Shrinkage.NONE,
                 Offers.NONE,
                 null,
                 null,
@@ -65,6 +71,7 @@ public record Sale(
     public boolean awaitsUnits() {
         return status == SaleStatus.ALLOTTING
                 || growsTo != null
+                || (status == SaleStatus.OPEN && !shrinkage.confirmed())
                 || (status == SaleStatus.SCHEDULED && available == null);
     }
 
@@ -111,12 +118,14 @@ public record Sale(
                 id,
                 kind,
                 plan,
+                wine,
                 leftover,
                 status,
                 opensAt,
                 requests,
                 growsTo,
                 available,
+                shrinkage,
                 offers,
                 cancellation,
                 null,
@@ -128,7 +137,11 @@ public record Sale(
     ///
     /// @param sentAt absent until the offers are sent
     /// @param ticket counts the notices, so that two of them are never taken for the same one
-    public record Offers(@Nullable Instant sentAt, boolean reminded, long ticket) {
-        static final Offers NONE = new Offers(null, false, 0);
+    /// @param countFrom closed days from this time on have yet to be added to the end; absent if
+    ///   that is the time at which the offers were sent
+    public record Offers(
+            @Nullable Instant sentAt, boolean reminded, long ticket, @Nullable Instant countFrom) {
+
+        static final Offers NONE = new Offers(null, false, 0, null);
     }
 }

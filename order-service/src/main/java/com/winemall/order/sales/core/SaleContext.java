@@ -1,6 +1,8 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
 import java.time.Instant;
@@ -8,20 +10,24 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /// What the rules of a sale are given from outside.
 ///
 /// @param now is read after the sale was locked
 /// @param ids for new orders
+/// @param packSizes the bottles in one unit of each wine
 public record SaleContext(
         Instant now,
         Supplier<UUID> ids,
         SaleTimes times,
         OrderTimes orderTimes,
         ReleasePools pools,
-        UnpaidLimits limits) {
+        UnpaidLimits limits,
+        ToIntFunction<ProductId> packSizes,
+        ClosedDays closedDays) {
 
-    /// The limit of the units that a customer may have ordered and not paid.
+    /// The limit of the bottles that a customer may have ordered and not paid.
     @FunctionalInterface
     public interface UnpaidLimits {
 

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param tiers empty if it opens to all at once; see [Waves]
 /// @param paymentWindow the time to pay for customers who get units from the queue or for a wish;
 ///   absent for the shop's default
+/// @param message the merchant's words in the offers of an allocation. Only staff and the customers
+///   on its list can read them
 public record SalePlan(
         String name,
         ProductId productId,
@@ -33,20 +35,23 @@ public record SalePlan(
         @Nullable Integer arrivalsPerSecond,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Tier> tiers,
         @Nullable Duration paymentWindow,
-        @JsonIgnore Safeguards safeguards) {
+        @JsonIgnore Safeguards safeguards,
+        @JsonIgnore @Nullable String message) {
 
     public static final int QUANTITY_MAX = 1_000_000;
+    public static final int MESSAGE_LENGTH_MAX = 2_000;
 
     /// The maximum quantity of an order line.
     public static final int PER_CUSTOMER_MAX = 999;
 
-    /// Truncates times to microseconds, as the database does.
+    /// Truncates times to microseconds, as the database does. A blank message is no message.
     public SalePlan {
         startsAt = startsAt.truncatedTo(ChronoUnit.MICROS);
         endsAt = endsAt.truncatedTo(ChronoUnit.MICROS);
         paymentWindow =
                 paymentWindow == null ? null : paymentWindow.truncatedTo(ChronoUnit.SECONDS);
         tiers = tiers.stream().map(Tier::inMicros).toList();
+        message = message == null || message.isBlank() ? null : message.strip();
     }
 
     /// Returns whether one of the terms that only releases have differs from its default.
@@ -58,12 +63,9 @@ public record SalePlan(
                 || !safeguards.equals(Safeguards.NONE);
     }
 
-    /// Returns whether this plan can use the allotment of the other plan: the wine and the price
-    /// are the same, and the quantity is not smaller.
-    boolean canGrowFrom(SalePlan other) {
-        return productId.equals(other.productId)
-                && quantity >= other.quantity
-                && Objects.equals(price, other.price);
+    /// Returns whether this plan can use the allotment of the other plan.
+    boolean hasWineAndPriceOf(SalePlan other) {
+        return productId.equals(other.productId) && Objects.equals(price, other.price);
     }
 
     SalePlan between(Instant start, Instant end) {
@@ -79,7 +81,8 @@ public record SalePlan(
                 arrivalsPerSecond,
                 tiers,
                 paymentWindow,
-                safeguards);
+                safeguards,
+                message);
     }
 
     /// Takes over those values of the other plan that can change while a release is open.
@@ -114,6 +117,7 @@ public record SalePlan(
                 arrivalsPerSecond,
                 tiers,
                 window,
-                safeguards);
+                safeguards,
+                message);
     }
 }

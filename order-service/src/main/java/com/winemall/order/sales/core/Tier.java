@@ -1,29 +1,37 @@
 package com.winemall.order.sales.core;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.tokens.Grade;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A group of customers that can enter a release from a given time.
+/// The customers who can enter a release from a given time.
 ///
-/// @param grade absent for all customers
+/// @param grade absent for all customers, or for a group
 /// @param quantity the units for sale until the next tier opens; absent for all remaining units
 /// @param perCustomer units that one customer may have; absent for the release's limit
+/// @param groupId one of the merchant's groups, instead of a grade
 public record Tier(
         @Nullable Grade grade,
         @NotNull Instant opensAt,
         @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
-        @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer) {
+        @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
+        @Nullable UUID groupId) {
 
-    boolean includes(Grade customer) {
-        return grade == null || grade == customer;
+    boolean includes(Standing customer) {
+        if (groupId != null) {
+            return customer.groups().contains(new CustomerGroupId(groupId));
+        }
+        return grade == null || grade == customer.grade();
     }
 
     Tier inMicros() {
-        return new Tier(grade, opensAt.truncatedTo(ChronoUnit.MICROS), quantity, perCustomer);
+        return new Tier(
+                grade, opensAt.truncatedTo(ChronoUnit.MICROS), quantity, perCustomer, groupId);
     }
 }

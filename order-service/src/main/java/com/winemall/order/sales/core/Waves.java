@@ -2,7 +2,6 @@ package com.winemall.order.sales.core;
 
 import com.winemall.firstcome.Wave;
 import com.winemall.firstcome.Wave.Kept;
-import com.winemall.tokens.Grade;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,15 +25,14 @@ public record Waves(Sale release) {
                 .orElse(0L);
     }
 
-    /// Returns the opening and the limits for customers of this grade, or null if the release has
-    /// no tiers.
-    public @Nullable Wave of(Grade customer) {
+    /// Returns the opening and the limits for this customer, or null if the release has no tiers.
+    public @Nullable Wave of(Standing customer) {
         return tiers().isEmpty()
                 ? null
                 : new Wave(perCustomer(customer), opensTo(customer), kept());
     }
 
-    public Instant opensTo(Grade customer) {
+    public Instant opensTo(Standing customer) {
         return tiers().stream()
                 .filter(tier -> tier.includes(customer))
                 .findFirst()
@@ -45,7 +43,7 @@ public record Waves(Sale release) {
                 .orElse(release.opensAt());
     }
 
-    public int perCustomer(Grade customer) {
+    public int perCustomer(Standing customer) {
         return highestLimit(tier -> tier.includes(customer));
     }
 

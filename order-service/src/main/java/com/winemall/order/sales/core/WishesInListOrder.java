@@ -24,7 +24,12 @@ record WishesInListOrder(LockedSale sale, ListRules list) implements WishPolicy 
                     && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
                 list.tell(ticket ->
                         new QueueEvent.WishNotGranted(
-                                sale.id, customer, ticket, sale.plan.name(), sale.now));
+                                sale.id,
+                                customer,
+                                ticket,
+                                sale.plan.name(),
+                                sale.now,
+                                sale.wine()));
             }
         }
     }

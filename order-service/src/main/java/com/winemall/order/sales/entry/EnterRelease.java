@@ -2,14 +2,14 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.Standing;
 import com.winemall.tokens.AccountPeriod;
-import com.winemall.tokens.Grade;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's request for units of a release.
 ///
-/// @param grade decides about the tier, if the release has any
+/// @param standing decides about the tier, if the release has any
 /// @param period the account can enter only releases that open within this period
 /// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
 ///   say
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record EnterRelease(
         Sale release,
         CustomerId customerId,
-        Grade grade,
+        Standing standing,
         AccountPeriod period,
         @Nullable Instant confirmedAt,
         int quantity,

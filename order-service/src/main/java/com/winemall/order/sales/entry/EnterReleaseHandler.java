@@ -136,7 +136,7 @@ public class EnterReleaseHandler {
                 entry.key(),
                 entry.quantity(),
                 entry.ticket(),
-                entry.release().waves().of(entry.grade()),
+                entry.release().waves().of(entry.standing()),
                 entry.arrivedAt(),
                 entry.release().plan().safeguards().lottery());
     }

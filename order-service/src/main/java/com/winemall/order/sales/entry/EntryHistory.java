@@ -33,7 +33,7 @@ public class EntryHistory {
     }
 
     /// Stores the first result of each kind that a customer got. Later and redelivered results of
-    /// the same kind are ignored.
+    /// the same kind are ignored, and so are those of a release whose entries have been deleted.
     void add(List<EntryDecided> results) {
         jdbc.sql(
                         """
@@ -46,6 +46,8 @@ public class EntryHistory {
                                  :times::timestamptz[])
                              as result (id, event_id, customer_id, outcome, order_id, number,
                                         decided_at)
+                        where not exists (select from sale
+                                          where sale.id = event_id and sale.ends_at < now() - :kept::interval)
                         on conflict on constraint event_entry_once do nothing
                         """)
                 .param("ids", texts(results, _ -> ids.next()))
@@ -55,6 +57,7 @@ public class EntryHistory {
                 .param("orders", texts(results, EntryDecided::orderId))
                 .param("numbers", texts(results, EntryDecided::number))
                 .param("times", texts(results, EntryDecided::decidedAt))
+                .param("kept", KEPT_AFTER_THE_END)
                 .update();
     }
 

@@ -45,8 +45,10 @@ class OrderEntries implements OrderBatchListener {
         }
     }
 
+    /// A pool takes back all units of an admission or none. So an order that has written off units
+    /// keeps its admission, and its other units stay in the allotment until the release ends.
     private void release(Collection<Order> undone, Predicate<Order> which, String code) {
-        var released = references(undone, which);
+        var released = references(undone, which.and(order -> !order.hasWrittenOff()));
         if (!released.isEmpty()) {
             admissions.release(released, code);
         }

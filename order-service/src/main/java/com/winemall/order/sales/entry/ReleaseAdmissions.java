@@ -3,6 +3,7 @@ package com.winemall.order.sales.entry;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.QueueEvent.QueueClosed;
@@ -14,6 +15,7 @@ import com.winemall.order.live.CustomerUpdate;
 import com.winemall.order.live.Frame;
 import com.winemall.order.live.LiveBroadcast;
 import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.LostOrders;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
@@ -44,11 +46,16 @@ class ReleaseAdmissions implements PoolOwner {
 
     private static final Logger log = LoggerFactory.getLogger(ReleaseAdmissions.class);
 
+    /// In both languages, because this service does not know the customer's.
+    private static final String LOST =
+            "We are sorry: a technical fault has lost your place in this release. You can enter again while it is open. / 죄송합니다. 시스템 장애로 이번 판매의 응모 내역이 유실되었습니다. 판매 중에는 다시 응모하실 수 있습니다.";
+
     private final SaleCache cache;
     private final Sales sales;
     private final ObjectProvider<SaleChanges> changes;
     private final Buyers buyers;
     private final OrderBatches orders;
+    private final LostOrders lostOrders;
     private final EntryResults results;
     private final LiveBroadcast broadcast;
     private final Outbox outbox;
@@ -62,6 +69,7 @@ class ReleaseAdmissions implements PoolOwner {
             ObjectProvider<SaleChanges> changes,
             Buyers buyers,
             OrderBatches orders,
+            LostOrders lostOrders,
             EntryResults results,
             LiveBroadcast broadcast,
             Outbox outbox,
@@ -74,6 +82,7 @@ class ReleaseAdmissions implements PoolOwner {
         this.changes = changes;
         this.buyers = buyers;
         this.orders = orders;
+        this.lostOrders = lostOrders;
         this.results = results;
         this.broadcast = broadcast;
         this.outbox = outbox;
@@ -127,6 +136,23 @@ class ReleaseAdmissions implements PoolOwner {
                 now);
     }
 
+    /// A winner gets the lost order back as a cancelled one, and so a mail. If it was paid, the
+    /// comparison with the provider's ledger finds the money.
+    @Override
+    public void lost(List<Admission> admissions) {
+        for (var admission : admissions) {
+            var line =
+                    new OrderLine(
+                            releaseOf(admission.poolId()).plan().productId(), admission.quantity());
+            lostOrders.cancel(
+                    new OrderId(admission.reference()),
+                    new CustomerId(admission.person()),
+                    List.of(line),
+                    null,
+                    LOST);
+        }
+    }
+
     @Override
     public void joined(List<QueuePosition> people) {
         var now = clock.instant();
@@ -140,7 +166,8 @@ class ReleaseAdmissions implements PoolOwner {
                                                 it.ticket(),
                                                 releaseOf(it.poolId()).plan().name(),
                                                 it.position(),
-                                                now)))
+                                                now,
+                                                releaseOf(it.poolId()).wine())))
                         .toList());
     }
 
@@ -167,7 +194,8 @@ class ReleaseAdmissions implements PoolOwner {
                                                 new CustomerId(it.person()),
                                                 it.ticket(),
                                                 releaseOf(it.poolId()).plan().name(),
-                                                now)))
+                                                now,
+                                                releaseOf(it.poolId()).wine())))
                         .toList());
         left(admissions);
     }

@@ -16,7 +16,7 @@ class AllocationInvariants {
                 select log.allocation_id, log.customer_id, log.action, log.quantity
                 from allocation_log log
                 join sale_order on sale_order.id = log.order_id
-                where has_units)
+                where has_units and (:all or log.allocation_id = any(:ids::uuid[])))
             """;
 
     @Bean
@@ -38,8 +38,9 @@ class AllocationInvariants {
                                        as given
                             from drawn
                             where allocation_id = allocation.id) as orders
-                        where greatest(listed, ordered) > quantity
-                           or status = 'OPEN' and listed + given > quantity
+                        where (:all or id = any(:ids::uuid[]))
+                          and (greatest(listed, ordered) > quantity
+                               or status = 'OPEN' and listed + given > quantity)
                         """);
     }
 
@@ -70,6 +71,7 @@ class AllocationInvariants {
                 select sale_order.id || ' of ' || event_id || ' is not in the log'
                 from sale_order join sale on sale.id = event_id
                 where kind = 'ALLOCATION'
+                  and (:all or event_id = any(:ids::uuid[]))
                   and not exists (select from allocation_log
                                   where order_id = sale_order.id and allocation_id = event_id
                                     and customer_id = sale_order.customer_id)

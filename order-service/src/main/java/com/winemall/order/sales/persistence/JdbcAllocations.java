@@ -35,7 +35,9 @@ class JdbcAllocations implements Allocations {
             """;
     private static final String DRAWS =
             """
-            select log.action, log.customer_id, log.order_id, log.quantity, log.request_key,
+            select log.action, log.customer_id, log.order_id, log.request_key,
+                   coalesce(nullif(sale_order.written_off, 0), log.quantity) as quantity,
+                   sale_order.written_off > 0 as has_written_off,
                    sale_order.status, sale_order.has_units
             from allocation_log log join sale_order on sale_order.id = log.order_id
             where log.allocation_id = :id
@@ -151,7 +153,7 @@ class JdbcAllocations implements Allocations {
         return jdbc.sql(
                         "select coalesce(sum(quantity), 0)::integer from ("
                                 + DRAWS
-                                + "and has_units) as drawn")
+                                + "and (has_units or written_off > 0)) as drawn")
                 .param("id", id.value())
                 .query(Integer.class)
                 .single();
@@ -204,7 +206,9 @@ class JdbcAllocations implements Allocations {
                 row.getInt("quantity"),
                 row.getString("request_key"),
                 Draw.State.of(
-                        OrderStatus.valueOf(row.getString("status")), row.getBoolean("has_units")));
+                        OrderStatus.valueOf(row.getString("status")),
+                        row.getBoolean("has_units"),
+                        row.getBoolean("has_written_off")));
     }
 
     private static CustomerId customer(ResultSet row) throws SQLException {

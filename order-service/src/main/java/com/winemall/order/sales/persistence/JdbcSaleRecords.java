@@ -118,9 +118,10 @@ record JdbcSaleRecords(EventId id, JdbcClient jdbc, JdbcAllocations allocations,
     public UnitsLeft unitsLeft() {
         return sql("""
         select (quantity - taken - (
-                    select coalesce(sum(wish.granted), 0)
+                    select coalesce(sum(case when has_units then wish.granted
+                                                 else written_off end), 0)
                     from wish join sale_order on sale_order.id = wish.order_id
-                    where wish.event_id = :id and has_units))::integer as free,
+                    where wish.event_id = :id))::integer as free,
                exists (select from sale_order
                        where event_id = :id
                          and (is_unpaid or is_ended and has_units)) as may_grow

@@ -9,6 +9,7 @@ import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Leftover;
@@ -20,6 +21,7 @@ import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.Shrinkage;
 import com.winemall.order.sales.core.Tier;
 import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
@@ -83,6 +85,15 @@ class JdbcSales implements Sales {
                                     "reviewed",
                                     "boolean",
                                     it -> it.plan().safeguards().reviewed() != null),
+                            column("offer_message", "text", it -> it.plan().message()),
+                            column(
+                                    "wine_title",
+                                    "text",
+                                    it -> it.wine() == null ? null : it.wine().en()),
+                            column(
+                                    "wine_title_ko",
+                                    "text",
+                                    it -> it.wine() == null ? null : it.wine().ko()),
                             column("status", "text", Sale::status),
                             column("opens_at", "timestamptz", Sale::opensAt),
                             column("leftover", "text", it -> it.leftover().to()),
@@ -90,9 +101,20 @@ class JdbcSales implements Sales {
                             column("requests", "integer", Sale::requests),
                             column("grows_to", "integer", Sale::growsTo),
                             column("available", "integer", Sale::available),
+                            column("given_back", "integer", it -> it.shrinkage().givenBack()),
+                            column("written_off", "integer", it -> it.shrinkage().writtenOff()),
+                            column("write_off_reason", "text", it -> it.shrinkage().reason()),
+                            column(
+                                    "shrinkage_confirmed",
+                                    "boolean",
+                                    it -> it.shrinkage().confirmed()),
                             column("offered_at", "timestamptz", it -> it.offers().sentAt()),
                             column("reminded", "boolean", it -> it.offers().reminded()),
                             column("ticket", "bigint", it -> it.offers().ticket()),
+                            column(
+                                    "offers_count_from",
+                                    "timestamptz",
+                                    it -> it.offers().countFrom()),
                             column("cancellation_message", "text", Sale::cancellationMessage),
                             column(
                                     "cancelled_at",
@@ -211,8 +233,33 @@ class JdbcSales implements Sales {
     }
 
     @Override
+    public List<EventId> withOffersCountingBefore(Instant time, int max) {
+        return jdbc.sql(
+                        """
+                        select id from sale
+                        where status = 'OPEN' and coalesce(offers_count_from, offered_at) < :time
+                        limit :max
+                        """)
+                .param("time", utc(time))
+                .param("max", max)
+                .query((row, _) -> new EventId(row.getObject("id", UUID.class)))
+                .list();
+    }
+
+    @Override
     public List<Sale> withOpenPools() {
         return jdbc.sql(SELECT + "where kind = 'RELEASE' and status in ('OPEN', 'CLOSING')")
+                .query(JdbcSales::sale)
+                .list();
+    }
+
+    @Override
+    public List<Sale> currentReleases() {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where kind = 'RELEASE' and status in ('SCHEDULED', 'ALLOTTING', 'OPEN')
+                                """)
                 .query(JdbcSales::sale)
                 .list();
     }
@@ -281,6 +328,7 @@ class JdbcSales implements Sales {
 
     private static Sale sale(ResultSet row, int number) throws SQLException {
         var window = row.getObject("payment_window_seconds", Long.class);
+        var title = row.getString("wine_title");
         return new Sale(
                 new EventId(row.getObject("id", UUID.class)),
                 SaleKind.valueOf(row.getString("kind")),
@@ -296,17 +344,25 @@ class JdbcSales implements Sales {
                         row.getObject("arrivals_per_second", Integer.class),
                         tiers(row.getString("tiers")),
                         window == null ? null : Duration.ofSeconds(window),
-                        safeguards(row)),
+                        safeguards(row),
+                        row.getString("offer_message")),
+                title == null ? null : LocalizedText.of(title, row.getString("wine_title_ko")),
                 leftover(row),
                 SaleStatus.valueOf(row.getString("status")),
                 instant(row, "opens_at"),
                 row.getInt("requests"),
                 row.getObject("grows_to", Integer.class),
                 row.getObject("available", Integer.class),
+                new Shrinkage(
+                        row.getInt("given_back"),
+                        row.getInt("written_off"),
+                        row.getString("write_off_reason"),
+                        row.getBoolean("shrinkage_confirmed")),
                 new Sale.Offers(
                         instantOrNull(row, "offered_at"),
                         row.getBoolean("reminded"),
-                        row.getLong("ticket")),
+                        row.getLong("ticket"),
+                        instantOrNull(row, "offers_count_from")),
                 cancellation(row),
                 instantOrNull(row, "due_at"),
                 instant(row, "created_at"),

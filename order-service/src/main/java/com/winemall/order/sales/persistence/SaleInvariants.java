@@ -19,6 +19,7 @@ class SaleInvariants {
                 from pool
                 left join place
                     on place.pool_id = pool.pool_id and place.state in ('ADMITTED', 'SOLD')
+                where (:all or pool.pool_id = any(:ids::uuid[]))
                 group by pool.pool_id
                 having coalesce(sum(place.quantity), 0) > pool.quantity
                     or coalesce(sum(place.quantity), 0) <> pool.taken
@@ -52,6 +53,7 @@ class SaleInvariants {
                 join sale_order on sale_order.id = own.id
                 where cancelled_at is not null and cancellation_due_at is null
                   and not is_ended and not has_left
+                  and (:all or sale.id = any(:ids::uuid[]))
                 """);
     }
 
@@ -77,6 +79,7 @@ class SaleInvariants {
                 from place
                 join pool on pool.pool_id = place.pool_id
                 where place.state in ('WAITING', 'ADMITTED', 'SOLD')
+                  and (:all or place.pool_id = any(:ids::uuid[]))
                 group by place.pool_id, place.person, pool.per_person
                 having count(*) filter (where place.state <> 'SOLD') > 1
                     or sum(place.quantity) > pool.per_person
@@ -92,9 +95,15 @@ class SaleInvariants {
                        || coalesce(ordered.status, 'no order') || ', its admission '
                        || coalesce(place.state, 'missing')
                 from (select reference, state from place
-                      where number is not null and state <> 'REFUSED') as place
-                full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units from sale_order
-                           where event_id in (select id from sale where kind = 'RELEASE')) as ordered
+                      where number is not null and state <> 'REFUSED'
+                        and (:all or pool_id = any(:ids::uuid[])
+                                  or reference = any(:ids::uuid[]))) as place
+                full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units,
+                                  written_off
+                           from sale_order
+                           where event_id in (select id from sale where kind = 'RELEASE')
+                             and (:all or event_id = any(:ids::uuid[])
+                                       or id = any(:ids::uuid[]))) as ordered
                     on ordered.id = place.reference
                 where not coalesce(
                           case coalesce(place.state, 'NONE')
@@ -103,7 +112,7 @@ class SaleInvariants {
                                   or exists (select from wish where order_id = ordered.id)
                               when 'ADMITTED' then is_unpaid and ordered.status <> 'RESERVED'
                           or is_ended and has_units
-                              when 'SOLD' then not is_unpaid and not is_ended or is_cancelled and has_units
+                              when 'SOLD' then not is_unpaid and not is_ended or is_cancelled and (has_units or written_off > 0)
                               when 'RELEASED' then is_ended
                           end, false)
                 """);

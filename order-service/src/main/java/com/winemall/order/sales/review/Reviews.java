@@ -129,7 +129,7 @@ class Reviews implements OrderBatchListener, PayerListener {
     }
 
     private static boolean isPaid(OrderStatus status) {
-        return status == OrderStatus.PREPARING || status == OrderStatus.READY || status.hasLeft();
+        return status.isInShop() || status.hasLeft();
     }
 
     private static EventId eventOf(Order order) {

@@ -5,9 +5,9 @@ import com.winemall.firstcome.Admission;
 import com.winemall.firstcome.AdmissionReceipts;
 import com.winemall.firstcome.AdmissionResult;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.Standing;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.Grade;
 import java.net.URI;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +26,7 @@ class EntryAnswers {
     }
 
     /// @throws ProblemException if the entry was refused
-    ResponseEntity<EntryView> of(Sale release, AdmissionResult answer, Grade grade) {
+    ResponseEntity<EntryView> of(Sale release, AdmissionResult answer, Standing standing) {
         return switch (answer) {
             case AdmissionResult.Admitted(var admission, _) ->
                     ResponseEntity.created(URI.create("/api/orders/" + admission.reference()))
@@ -45,14 +45,14 @@ class EntryAnswers {
                     throw new ProblemException(
                             SaleProblem.ALREADY_ENTERED,
                             "The limit is %d per customer"
-                                    .formatted(release.waves().perCustomer(grade)),
+                                    .formatted(release.waves().perCustomer(standing)),
                             Map.of("orderId", admission.reference()));
             case AdmissionResult.SoldOut _ ->
                     throw new ProblemException(
                             SaleProblem.SOLD_OUT,
                             "Unpaid units become available again; try again later");
             case AdmissionResult.NotOpen _ -> {
-                var opensAt = release.waves().opensTo(grade);
+                var opensAt = release.waves().opensTo(standing);
                 throw new ProblemException(
                         SaleProblem.EVENT_NOT_OPEN,
                         "The event opens to you at " + opensAt,

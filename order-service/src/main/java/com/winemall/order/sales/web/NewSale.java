@@ -43,7 +43,8 @@ record NewSale(
         @Nullable Duration paymentWindow,
         @Nullable Safeguards safeguards,
         @Nullable SaleKind kind,
-        @Nullable @Valid Leftover leftover) {
+        @Nullable @Valid Leftover leftover,
+        @Nullable @Size(max = SalePlan.MESSAGE_LENGTH_MAX) String message) {
 
     static final long PRICE_MAX = 1_000_000_000_000L;
     static final int ARRIVALS_MAX = 1_000_000;
@@ -72,6 +73,11 @@ record NewSale(
                 kind == SaleKind.RELEASE || !plan.hasReleaseTerms(),
                 "kind",
                 "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond, tiers or safeguards",
+                problems);
+        require(
+                kind == SaleKind.ALLOCATION || plan.message() == null,
+                "message",
+                "is for the kind ALLOCATION",
                 problems);
         requireValidSafeguards(plan, problems);
         if (!plan.tiers().isEmpty()) {
@@ -114,6 +120,14 @@ record NewSale(
                     "must be after that of the tier before",
                     problems);
         }
+        for (int i = 0; i < tiers.size(); i++) {
+            require(
+                    tiers.get(i).groupId() == null
+                            || (tiers.get(i).grade() == null && i < tiers.size() - 1),
+                    "tiers[" + i + "].groupId",
+                    "must be absent in a tier with a grade, and in the last tier",
+                    problems);
+        }
         var last = tiers.getLast();
         var field = "tiers[" + (tiers.size() - 1) + "].";
         require(
@@ -153,6 +167,7 @@ record NewSale(
                 arrivalsPerSecond,
                 Objects.requireNonNullElse(tiers, List.of()),
                 paymentWindow,
-                Objects.requireNonNullElse(safeguards, Safeguards.NONE));
+                Objects.requireNonNullElse(safeguards, Safeguards.NONE),
+                message);
     }
 }

@@ -6,9 +6,12 @@ import com.winemall.firstcome.BatchedEntry;
 import com.winemall.firstcome.EntryApi;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.Standing;
 import com.winemall.order.sales.entry.EnterRelease;
 import com.winemall.order.sales.entry.EnterReleaseHandler;
 import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.OpeningGate;
+import com.winemall.order.shop.RewindGate;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -27,6 +30,8 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
     private final EnterReleaseHandler entering;
     private final SaleCache cache;
     private final Holidays holidays;
+    private final RewindGate rewinds;
+    private final OpeningGate opening;
     private final EntryAnswers answers;
     private final AgeCheck age;
 
@@ -34,11 +39,15 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
             EnterReleaseHandler entering,
             SaleCache cache,
             Holidays holidays,
+            RewindGate rewinds,
+            OpeningGate opening,
             EntryAnswers answers,
             AgeCheck age) {
         this.entering = entering;
         this.cache = cache;
         this.holidays = holidays;
+        this.rewinds = rewinds;
+        this.opening = opening;
         this.answers = answers;
         this.age = age;
     }
@@ -68,7 +77,9 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
     void requireMayEnter(Caller caller) {
         age.requireForOrdering(caller);
         caller.requireConfirmedEmail();
+        opening.requireOpenFor(caller);
         holidays.requireOpen();
+        rewinds.requireSelling();
     }
 
     /// @param arrivedAt when the entry arrived at the gateway; null for now
@@ -82,7 +93,7 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
         return new EnterRelease(
                 release,
                 caller.id(),
-                caller.grade(),
+                new Standing(caller.grade(), caller.groups()),
                 caller.period(),
                 caller.confirmedAt(),
                 quantity,
@@ -96,7 +107,7 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
     /// @throws ProblemException if it is refused
     ResponseEntity<EntryView> enter(EnterRelease entry) {
         var result = entering.handle(entry).orElseThrow(ReleaseEntries::ineligible);
-        return answers.of(entry.release(), result, entry.grade());
+        return answers.of(entry.release(), result, entry.standing());
     }
 
     @Override
@@ -116,7 +127,8 @@ class ReleaseEntries implements EntryApi<EnterRelease> {
                     });
             case Attempt.Again(var after, var keepsPlace) -> new Decision.Again(after, keepsPlace);
             case Attempt.Decided(var result) ->
-                    new Decision.Answer(() -> answers.of(entry.release(), result, entry.grade()));
+                    new Decision.Answer(
+                            () -> answers.of(entry.release(), result, entry.standing()));
         };
     }
 

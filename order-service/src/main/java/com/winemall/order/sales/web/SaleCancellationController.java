@@ -5,6 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -77,7 +78,8 @@ class SaleCancellationController {
                     @Pattern(
                             regexp = "[\\P{Cc}\\r\\n]*",
                             message = "must have no control characters")
-                    String message) {}
+                    String message)
+            implements StrictBody {}
 
     /// @param told the number of customers who have been told
     /// @param open orders that are still to be cancelled

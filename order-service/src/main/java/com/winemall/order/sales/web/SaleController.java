@@ -15,6 +15,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -23,6 +24,11 @@ import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.time.Clock;
 import java.util.Objects;
@@ -142,6 +148,29 @@ class SaleController {
         return plan;
     }
 
+    @Operation(summary = "Write off broken bottles of a sale event")
+    @PostMapping("/{id}/write-offs")
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "200",
+            content = @Content(schema = @Schema(implementation = SaleView.class)))
+    ResponseEntity<?> writeOff(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewWriteOff body) {
+        return idempotency.once(
+                caller,
+                request,
+                body,
+                () ->
+                        ResponseEntity.ok(
+                                view(
+                                        id,
+                                        running.writeOff(
+                                                new EventId(id), body.quantity(), body.reason()))));
+    }
+
     @Operation(summary = "Delete a sale event that no customer took part in")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -177,4 +206,11 @@ class SaleController {
     private SaleView view(UUID id, Optional<Outcome> result) {
         return views.of(views.done(id, result));
     }
+
+    /// @param quantity the units that the sale loses
+    /// @param reason for the ledger of the stock
+    record NewWriteOff(
+            @NotNull @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
+            @NotBlank @Size(max = 500) String reason)
+            implements StrictBody {}
 }

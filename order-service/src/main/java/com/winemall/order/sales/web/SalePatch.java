@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tiers empty to open to all at once
 /// @param paymentWindow empty for the shop's default
 /// @param safeguards replace all earlier ones; empty for none
+/// @param message in the offers that an allocation sends from now on; empty for none
 @SuppressWarnings("NullableOptional") // null: unchanged
 @Schema(name = "EventChange")
 record SalePatch(
@@ -46,7 +47,8 @@ record SalePatch(
         @Nullable Optional<@Min(0) @Max(NewSale.ARRIVALS_MAX) Integer> arrivalsPerSecond,
         @Nullable Optional<@Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull Tier>> tiers,
         @Nullable Optional<Duration> paymentWindow,
-        @Nullable Optional<Safeguards> safeguards)
+        @Nullable Optional<Safeguards> safeguards,
+        @Nullable Optional<@Size(max = SalePlan.MESSAGE_LENGTH_MAX) String> message)
         implements Patch {
 
     SalePlan applyTo(SalePlan plan) {
@@ -64,6 +66,7 @@ record SalePatch(
                         : arrivalsPerSecond.orElse(null),
                 tiers == null ? plan.tiers() : tiers.orElse(List.of()),
                 paymentWindow == null ? plan.paymentWindow() : paymentWindow.orElse(null),
-                safeguards == null ? plan.safeguards() : safeguards.orElse(Safeguards.NONE));
+                safeguards == null ? plan.safeguards() : safeguards.orElse(Safeguards.NONE),
+                message == null ? plan.message() : message.orElse(null));
     }
 }

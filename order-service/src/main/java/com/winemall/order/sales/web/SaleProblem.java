@@ -9,6 +9,8 @@ public interface SaleProblem {
     Problem EVENT_NOT_FOUND = new Problem("EVENT_NOT_FOUND", 404, "Event not found");
     Problem NOT_ENOUGH_STOCK =
             new Problem("NOT_ENOUGH_STOCK", 409, "There are too few units in stock for the event");
+    Problem UNITS_PROMISED =
+            new Problem("UNITS_PROMISED", 409, "Customers have these units, or were offered them");
     Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The event's status does not allow this");
     Problem EVENT_NOT_OPEN = new Problem("EVENT_NOT_OPEN", 409, "The event is not open");
@@ -21,7 +23,7 @@ public interface SaleProblem {
             new Problem("EVENT_IS_HEIR", 409, "The event is to get the rest of an allocation");
     Problem SOLD_OUT = new Problem("SOLD_OUT", 409, "The event is sold out");
     Problem ALREADY_ENTERED =
-            new Problem("ALREADY_ENTERED", 409, "You have entered this event already");
+            new Problem("ALREADY_ENTERED", 409, "You have already entered this event");
     Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot take part in this event");
     Problem INVALID_TICKET =
             new Problem("INVALID_TICKET", 400, "The waiting-room ticket is invalid");

@@ -127,11 +127,16 @@ record SaleView(
                 null,
                 null,
                 null,
-                Math.max(0, pool.free() - release.waves().keptAt(now)),
+                Math.max(0, free(release, pool) - release.waves().keptAt(now)),
                 pool.waiting(),
                 pool.held(),
                 lotteryHash,
                 now);
+    }
+
+    /// Redis learns that a release has shrunk only a moment after the commit.
+    private static long free(Sale release, PoolView pool) {
+        return Math.min(pool.free(), release.plan().quantity() - pool.held() - pool.sold());
     }
 
     private static Status status(Sale release, PoolView pool, Instant now) {
@@ -144,7 +149,7 @@ record SaleView(
         if (now.isBefore(release.opensAt())) {
             return Status.SCHEDULED;
         }
-        return pool.soldOut() || pool.free() <= release.waves().keptAt(now)
+        return pool.soldOut() || free(release, pool) <= release.waves().keptAt(now)
                 ? Status.SOLD_OUT
                 : Status.OPEN;
     }

@@ -3,7 +3,6 @@ package com.winemall.order.sales.web;
 import com.winemall.firstcome.Lotteries;
 import com.winemall.firstcome.PoolView;
 import com.winemall.firstcome.Pools;
-import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.core.Draw;
@@ -11,6 +10,7 @@ import com.winemall.order.sales.core.Placing;
 import com.winemall.order.sales.core.Refusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
@@ -32,19 +32,19 @@ public class SaleViews {
     private final Pools pools;
     private final Lotteries lotteries;
     private final Allocations allocations;
-    private final OrderTimes times;
+    private final CurrentSettings settings;
     private final Clock clock;
 
     SaleViews(
             Pools pools,
             Lotteries lotteries,
             Allocations allocations,
-            OrderTimes times,
+            CurrentSettings settings,
             Clock clock) {
         this.pools = pools;
         this.lotteries = lotteries;
         this.allocations = allocations;
-        this.times = times;
+        this.settings = settings;
         this.clock = clock;
     }
 
@@ -65,7 +65,7 @@ public class SaleViews {
     }
 
     private SaleView of(Sale sale, @Nullable PoolView pool) {
-        var window = times.reservationWindow();
+        var window = settings.get().timesToPay().reservationWindow();
         var now = clock.instant();
         if (!sale.isRelease()) {
             return SaleView.ofAllocation(
@@ -139,7 +139,7 @@ public class SaleViews {
                             SaleProblem.EVENT_CLOSED, "The time to decide ended at " + endsAt);
             case Refusal.NoShare _ ->
                     new ProblemException(
-                            SaleProblem.INELIGIBLE, "No units of this allocation are yours");
+                            SaleProblem.INELIGIBLE, "You have no share in this allocation");
             case Refusal.TakenBefore(var orderId) ->
                     new ProblemException(
                             SaleProblem.ALREADY_ENTERED,
@@ -161,6 +161,12 @@ public class SaleViews {
                             "This needs %d units, and %d are available"
                                     .formatted(wanted, available),
                             Map.of("available", available));
+            case Refusal.LessThanPromised(var promised) ->
+                    new ProblemException(
+                            SaleProblem.UNITS_PROMISED,
+                            "The sale has promised %d units. Cancel orders or lower shares first"
+                                    .formatted(promised),
+                            Map.of("promised", promised));
             case Refusal.LessThanTaken(_, var taken) ->
                     ProblemException.invalid("quantity", "must be at least " + taken);
             case Refusal.WishGranted _ ->

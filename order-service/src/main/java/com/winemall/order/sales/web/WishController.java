@@ -8,11 +8,14 @@ import com.winemall.order.sales.Wishes;
 import com.winemall.order.sales.core.Wish;
 import com.winemall.order.sales.web.CustomerRequests.OwnWish;
 import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.OpeningGate;
+import com.winemall.order.shop.RewindGate;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -46,6 +49,8 @@ class WishController {
     private final KnownSales known;
     private final RequestsByKind requests;
     private final Holidays holidays;
+    private final RewindGate rewinds;
+    private final OpeningGate opening;
     private final FreshIds ids;
 
     WishController(
@@ -55,6 +60,8 @@ class WishController {
             KnownSales known,
             RequestsByKind requests,
             Holidays holidays,
+            RewindGate rewinds,
+            OpeningGate opening,
             FreshIds ids) {
         this.wishes = wishes;
         this.granting = granting;
@@ -62,6 +69,8 @@ class WishController {
         this.known = known;
         this.requests = requests;
         this.holidays = holidays;
+        this.rewinds = rewinds;
+        this.opening = opening;
         this.ids = ids;
     }
 
@@ -75,6 +84,7 @@ class WishController {
     @Operation(summary = "Wish for more bottles")
     @PutMapping("/me")
     OwnWish wish(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewWish body) {
+        opening.requireOpenFor(caller);
         holidays.requireOpen();
         var sale = known.get(id);
         requests.of(sale).wish(sale, caller, body.quantity());
@@ -102,6 +112,7 @@ class WishController {
     @PostMapping("/{wishId}/grant")
     Wish grant(@PathVariable UUID id, @PathVariable UUID wishId, @Valid @RequestBody NewWish body) {
         holidays.requireOpen();
+        rewinds.requireSelling();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
             return switch (granting.handle(
@@ -132,14 +143,14 @@ class WishController {
                 case Outcome.SaleCancelled _ ->
                         throw new ProblemException(
                                 SaleProblem.WRONG_STATUS, "The event was called off");
-                case Outcome.TooManyUnpaid _ ->
+                case Outcome.Paused _ ->
                         throw new ProblemException(
                                 SaleProblem.CUSTOMER_OWES_PAYMENTS,
-                                "The customer has to pay or cancel another order first");
+                                "Too many orders of the customer have just ended unpaid. Try again later");
             };
         }
     }
 
     /// Units that a customer wishes for, or that staff grant.
-    record NewWish(@NotNull @Min(1) @Max(999) Integer quantity) {}
+    record NewWish(@NotNull @Min(1) @Max(999) Integer quantity) implements StrictBody {}
 }

@@ -57,6 +57,16 @@ class AllOrdersIT {
     }
 
     @Test
+    void staff_can_ask_for_the_newest_orders_first() {
+        var first = place(kim);
+        var second = place(lee);
+        var newestFirst = "&newestFirst=true&q=" + wine;
+
+        assertThat(ids(list(newestFirst))).containsExactly(second, first);
+        assertThat(ids(list(newestFirst + "&after=" + second))).containsExactly(first);
+    }
+
+    @Test
     void customers_cannot_see_the_orders_of_others() {
         kim.get("/api/orders?scope=all").expect(403);
     }

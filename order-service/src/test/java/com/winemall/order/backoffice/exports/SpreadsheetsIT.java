@@ -4,24 +4,32 @@ import static com.winemall.starter.jdbc.SqlTable.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.order.sales.KnownMembers;
 import com.winemall.spreadsheets.XlsxWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -55,7 +63,7 @@ class SpreadsheetsIT {
                 .param("id", january.value())
                 .update();
 
-        var rows = sheet("/api/orders?scope=all&from=2001-01-01&until=2001-01-31", "orders");
+        var rows = sheet("/api/orders?scope=all&from=2001-01-01&until=2001-01-31", "Orders");
 
         assertThat(rows).hasSize(2);
         assertThat(rows.getLast())
@@ -67,6 +75,43 @@ class SpreadsheetsIT {
                         "01012345678",
                         "04524",
                         "=세종대로 <110>");
+    }
+
+    @Test
+    void the_packing_list_names_wines_in_the_readers_language_and_is_searched_in_both()
+            throws IOException {
+        var order = shop.placed();
+        var lines =
+                List.of(
+                        new PricedLine(
+                                Shop.ALMAVIVA, "Gaja Barbaresco 2019", 30_000, 2, "가야 바르바레스코 2019"),
+                        new PricedLine(Shop.BAROLO, "Barolo", 20_000, 1));
+        shop.saga.send(Saga.completed(order, lines, 0, 0, Shop.WINDOW));
+        shop.customer.awaitStatus(order, "NOTPAYED");
+        var path = "/api/orders?scope=all&q=" + URLEncoder.encode("바르바레스코", StandardCharsets.UTF_8);
+
+        var korean =
+                shop.admin.with("Accept", XlsxWriter.TYPE).with("Accept-Language", "ko").get(path);
+
+        assertThat(sheet(korean, "주문").getLast()).contains("2 × 가야 바르바레스코 2019; 1 × Barolo");
+        assertThat(sheet(path, "Orders").getLast())
+                .contains("2 × Gaja Barbaresco 2019; 1 × Barolo");
+    }
+
+    @Test
+    void the_properties_of_a_workbook_name_the_shop() throws IOException {
+        var orders = "/api/orders?scope=all&q=nothing";
+        var statement = "/api/payments/statement?from=2020-01-01&until=2020-01-01";
+
+        for (var path : List.of(orders, statement)) {
+            var file = get(path).expect(200).response().body();
+            try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file))) {
+                var properties = workbook.getProperties();
+                assertThat(properties.getExtendedProperties().getApplication())
+                        .isEqualTo("Léon & Fils");
+                assertThat(properties.getCoreProperties().getCreator()).isEqualTo("Léon & Fils");
+            }
+        }
     }
 
     @Test
@@ -83,17 +128,18 @@ class SpreadsheetsIT {
         long returned =
                 provider.booksOf(lowered).returned() + provider.booksOf(cancelled).returned();
 
-        var january = sheet("/api/payments/statement?from=2002-01-01&until=2002-01-31", "sums");
-        var february = sheet("/api/payments/statement?from=2002-02-01&until=2002-02-28", "sums");
-        var both = sheet("/api/payments/statement?from=2002-01-01&until=2002-02-28", "movements");
+        var january = sheet("/api/payments/statement?from=2002-01-01&until=2002-01-31", "Sums");
+        var february = sheet("/api/payments/statement?from=2002-02-01&until=2002-02-28", "Sums");
+        var both =
+                sheet(
+                        "/api/payments/statement?from=2002-01-01&until=2002-02-28",
+                        "Payments and refunds");
 
-        assertThat(january)
-                .contains(List.of("PAYMENT", "158,000", "KRW"), List.of("REFUND", "0", "KRW"));
-        assertThat(february)
-                .contains(List.of("TOTAL", String.format(Locale.US, "%,d", -returned), "KRW"));
+        assertThat(january).contains(sum("Payment", 158_000), sum("Refund", 0));
+        assertThat(february).contains(sum("Total", -returned));
         assertThat(both)
                 .extracting(row -> row.get(1))
-                .containsExactly("kind", "PAYMENT", "PAYMENT", "REFUND", "REFUND");
+                .containsExactly("Kind", "Payment", "Payment", "Refund", "Refund");
     }
 
     @Test
@@ -112,13 +158,11 @@ class SpreadsheetsIT {
                 .param("id", order.value())
                 .update();
 
-        assertThat(sheet("/api/payments/statement?from=2003-01-01&until=2003-01-31", "sums"))
-                .contains(List.of("REFUND", "-5,000", "KRW"));
-        assertThat(sheet("/api/payments/statement?from=2003-02-01&until=2003-02-28", "sums"))
+        assertThat(sheet("/api/payments/statement?from=2003-01-01&until=2003-01-31", "Sums"))
+                .contains(sum("Refund", -5_000));
+        assertThat(sheet("/api/payments/statement?from=2003-02-01&until=2003-02-28", "Sums"))
                 .contains(
-                        List.of("REFUND", "5,000", "KRW"),
-                        List.of("REFUND_BY_STAFF", "-5,000", "KRW"),
-                        List.of("TOTAL", "0", "KRW"));
+                        sum("Refund", 5_000), sum("Refund paid by staff", -5_000), sum("Total", 0));
     }
 
     @Test
@@ -140,12 +184,137 @@ class SpreadsheetsIT {
                 sheet(
                         "/api/payments/statement?from=%s&until=%s"
                                 .formatted(today.minusDays(1), today.plusDays(1)),
-                        "movements");
+                        "Payments and refunds");
 
         assertThat(rows)
                 .filteredOn(row -> row.contains(order.toString()))
-                .extracting(row -> row.get(1) + " " + row.get(2))
-                .containsExactlyInAnyOrder("PAYMENT 79,000", "REFUND -9,000", "CHARGEBACK -70,000");
+                .extracting(row -> row.get(1) + " " + row.get(6))
+                .containsExactlyInAnyOrder("Payment 79,000", "Refund -9,000", "Chargeback -70,000");
+    }
+
+    @Test
+    void a_workbook_of_orders_has_a_row_for_each_line_in_the_readers_words(
+            @Autowired KnownMembers members) throws IOException {
+        members.add(shop.customer.id(), "김서연", true);
+        var order = shop.pay(shop.accept(shop.placed(), Shop.DISCOUNT, 3_000));
+        move("customer_order set vat_percent = 10, placed_at", "id", order, "2005-01-10T03:00:00Z");
+        var path = "/api/orders?scope=all&q=" + order;
+
+        var korean =
+                shop.admin.with("Accept", XlsxWriter.TYPE).with("Accept-Language", "ko").get(path);
+        var ofCellar = shop.newStaff("CELLAR").with("Accept", XlsxWriter.TYPE).get(path);
+
+        var start = order.number() + "|2005-01-10 12:00:00|상품 준비 중|김서연|";
+        assertThat(sheet(korean, "품목별 내역"))
+                .map(row -> String.join("|", row))
+                .containsExactly(
+                        "주문번호|주문 일시|상태|구매자|자체 상품 코드|와인|수량|병 수|단가|할인|공급가액|부가세|합계 금액|부가세율(%)|전체 주문 ID",
+                        start + "007-ALM|Almaviva|2|2|30,000|750|53,864|5,386|59,250|10|" + order,
+                        start + "|Barolo|1|1|20,000|250|17,954|1,796|19,750|10|" + order,
+                        start + "|배송비|||||2,727|273|3,000|10|" + order);
+        assertThat(sheet(korean, "주문").getLast()).containsSequence("74,545", "7,455", "82,000");
+        assertThat(sheet(ofCellar, "Orders").getLast())
+                .startsWith(order.number(), "2005-01-10 12:00:00", "Paid, in the shop", "", "");
+    }
+
+    @Test
+    void the_report_of_sales_has_the_total_of_the_statement_in_each_month(
+            @Autowired KnownMembers members) throws IOException {
+        members.add(shop.customer.id(), "Kim", true);
+        var reducedUnpaid = shop.accept(shop.placed(), Shop.DISCOUNT, 3_000);
+        shop.customer
+                .post(reducedUnpaid, "cancellation", Shop.linesOf(new OrderLine(Shop.BAROLO, 1)))
+                .expect(202);
+        shop.deliver(shop.pay(reducedUnpaid));
+        shop.admin
+                .post(
+                        reducedUnpaid,
+                        "refunds",
+                        Shop.refundOf(Shop.ALMAVIVA, 1, "\"restock\":false"))
+                .expect(201);
+        var ended = shop.paid();
+        var everything =
+                Shop.linesOf(new OrderLine(Shop.ALMAVIVA, 2), new OrderLine(Shop.BAROLO, 1));
+        shop.admin
+                .post(
+                        ended,
+                        "refunds",
+                        everything.replaceFirst("\\{", "{\"reason\":\"broken\",\"restock\":false,"))
+                .expect(201);
+        try (var unknown = new Shop(shop.customer.port())) {
+            var ofFormerCustomer = unknown.paid();
+            shop.awaitRefunds(reducedUnpaid, "REFUNDED");
+            shop.awaitRefunds(ended, "REFUNDED");
+            for (var order : List.of(reducedUnpaid, ended, ofFormerCustomer)) {
+                move(
+                        "customer_order set vat_percent = 10, placed_at",
+                        "id",
+                        order,
+                        "2006-01-31T13:00:00Z");
+                move("order_reduction set requested_at", "order_id", order, "2006-01-31T13:30:00Z");
+                move("payment set captured_at", "order_id", order, "2006-01-31T14:00:00Z");
+                move("returned_money set at", "order_id", order, "2006-01-31T16:00:00Z");
+            }
+        }
+        var january = "from=2006-01-01&until=2006-01-31";
+        var february = "from=2006-02-01&until=2006-02-28";
+
+        var both = report("from=2006-01-01&until=2006-02-28");
+
+        assertThat(report(january).number("/total/bottles")).isEqualTo(8);
+        assertThat(report(february).number("/total/gross")).isEqualTo(-29_625 - Shop.TOTAL);
+        assertThat(rows(both, "wines", "name"))
+                .containsExactly("Almaviva 3 88875", "Barolo 1 19750");
+        assertThat(both.text("/wines/0/sku")).isEqualTo("007-ALM");
+        assertThat(both.number("/wines/0/figures/discounts")).isEqualTo(1_125);
+        assertThat(both.number("/delivery/gross")).isEqualTo(3_000);
+        assertThat(rows(both, "customers", "name")).containsExactly(" 3 79000", "Kim 1 32625");
+        assertThat(both.number("/days/30/figures/gross")).isEqualTo(62_250 + 2 * Shop.TOTAL);
+        for (var month : List.of(january, february)) {
+            var statement = sheet("/api/payments/statement?" + month, "Sums").getLast();
+            assertThat(sheet("/api/reports/sales?" + month, "Total").getLast())
+                    .endsWith(statement.get(1), statement.get(2), statement.get(3));
+        }
+        assertThat(sheet("/api/reports/sales?" + january, "By customer"))
+                .map(List::getFirst)
+                .containsExactly("Buyer", "Kim", "Former customer");
+    }
+
+    @Test
+    void a_release_has_earned_what_its_own_orders_have_paid_at_any_time() {
+        var ofRelease = shop.paid();
+        var fromShelf = shop.paid();
+        var release = UUID.randomUUID();
+        move("payment set captured_at", "order_id", ofRelease, "2007-01-10T03:00:00Z");
+        move("payment set captured_at", "order_id", fromShelf, "2007-01-10T03:00:00Z");
+        jdbc.sql(
+                        """
+                        with release as (
+                            insert into sale (id, name, product_id, quantity, per_customer, waiting_line,
+                                              starts_at, opens_at, ends_at, status, requests, created_at)
+                            values (?, 'Spring', gen_random_uuid(), 3, 3, false,
+                                    '2007-01-10Z', '2007-01-10Z', '2007-01-11Z', 'CLOSED', 1, now())
+                            returning id)
+                        update customer_order set event_id = (select id from release) where id = ?
+                        """)
+                .params(release, ofRelease.value())
+                .update();
+        try {
+            var earned = report("eventId=" + release);
+            var month = report("from=2007-01-01&until=2007-01-31");
+
+            assertThat(earned.text("/sale/name") + " " + earned.text("from"))
+                    .isEqualTo("Spring 2007-01-10");
+            assertThat(earned.number("/total/gross")).isEqualTo(Shop.TOTAL);
+            assertThat(rows(month, "sales", "sale/name")).containsExactly("Spring 3 79000");
+            assertThat(month.number("/outsideSales/gross")).isEqualTo(Shop.TOTAL);
+        } finally {
+            // The audits of other tests would find a release without admissions.
+            jdbc.sql("update customer_order set event_id = null where event_id = ?")
+                    .param(release)
+                    .update();
+            jdbc.sql("delete from sale where id = ?").param(release).update();
+        }
     }
 
     @ParameterizedTest
@@ -154,10 +323,37 @@ class SpreadsheetsIT {
         "/api/orders?scope=all&from=2001-02-01&until=2001-01-31, until",
         "/api/orders?scope=all&from=2001-02-30, from",
         "/api/payments/statement?from=2001-01-01&until=2001-01-31&to=2001-02-01, to",
-        "/api/payments/statement?from=2001-01-01&until=2002-01-01, until"
+        "/api/payments/statement?from=2001-01-01&until=2002-01-01, until",
+        "/api/reports/sales?from=2001-01-01&until=2002-01-01, until",
+        "/api/reports/sales?from=2001-01-01, until",
+        "/api/reports/sales, from",
+        "/api/reports/sales?eventId=00000000-0000-0000-0000-000000000000, eventId"
     })
     void a_period_that_is_not_understood_is_refused(String path, String parameter) {
         assertThat(get(path).expect(400).invalidField()).isEqualTo(parameter);
+    }
+
+    private Answer report(String query) {
+        return shop.admin.get("/api/reports/sales?" + query).expect(200);
+    }
+
+    /// Returns the name, the bottles and the gross amount of each row of a list.
+    private static List<String> rows(Answer report, String list, String name) {
+        return report.at(list)
+                .valueStream()
+                .map(it ->
+                        "%s %s %s"
+                                .formatted(
+                                        it.at("/" + name).asString(""),
+                                        it.at("/figures/bottles"),
+                                        it.at("/figures/gross")))
+                .toList();
+    }
+
+    /// Returns a row of the statement's sums for orders without VAT.
+    private static List<String> sum(String kind, long amount) {
+        var shown = String.format(Locale.US, "%,d", amount);
+        return List.of(kind, shown, "0", shown, "KRW");
     }
 
     private void move(String column, String key, OrderId order, String to) {
@@ -172,13 +368,19 @@ class SpreadsheetsIT {
     }
 
     private List<List<String>> sheet(String path, String name) throws IOException {
-        var file = get(path).expect(200).response().body();
+        return sheet(get(path), name);
+    }
+
+    private static List<List<String>> sheet(Answer answer, String name) throws IOException {
+        var file = answer.expect(200).response().body();
         var shown = new DataFormatter(Locale.US);
         List<List<String>> rows = new ArrayList<>();
         try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file))) {
             for (var row : workbook.getSheet(name)) {
                 List<String> cells = new ArrayList<>();
-                row.forEach(cell -> cells.add(shown.formatCellValue(cell)));
+                for (int column = 0; column < row.getLastCellNum(); column++) {
+                    cells.add(shown.formatCellValue(row.getCell(column)));
+                }
                 rows.add(cells);
             }
         }

@@ -6,12 +6,13 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
 import com.winemall.order.orders.core.PaymentMode;
-import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -26,19 +27,19 @@ class TodayIT {
     private static final Instant NOW = Instant.parse("2001-03-01T15:30:00Z");
 
     private final JdbcClient jdbc;
-    private final PaymentMode mode;
+    private final Supplier<PaymentMode> mode;
     private final TodayController controller;
     private final TransactionTemplate transaction;
 
     TodayIT(
             JdbcClient jdbc,
-            PaymentMode mode,
+            Supplier<PaymentMode> mode,
             MoneyMovements money,
-            ConsumerLaw law,
+            CurrentSettings settings,
             PlatformTransactionManager transactions) {
         this.jdbc = jdbc;
         this.mode = mode;
-        controller = new TodayController(money, jdbc, law, Clock.fixed(NOW, ZoneOffset.UTC));
+        controller = new TodayController(money, jdbc, settings, Clock.fixed(NOW, ZoneOffset.UTC));
         transaction = new TransactionTemplate(transactions);
         transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
     }
@@ -104,7 +105,7 @@ class TodayIT {
                 .param("id", id)
                 .param("amount", amount)
                 .param("at", at)
-                .param("test", mode.test())
+                .param("test", mode.get().test())
                 .update();
         return id;
     }

@@ -8,13 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -61,6 +67,81 @@ class WithdrawalIT {
                 assertThat(provider.booksOf(order).returned()).isEqualTo(19_750 + 29_625));
         assertThat(shop.get(order).number("total")).isEqualTo(29_625);
         settleStock(order);
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void a_bottle_that_the_office_has_refunded_is_not_refunded_again_when_it_arrives() {
+        var order = shop.delivered();
+        var withdrawal = request(order, ALMAVIVA, 1).text("id");
+
+        shop.admin.post(order, "refunds", refundOf(ALMAVIVA, 1, "\"restock\":false")).expect(201);
+        settleStock(order);
+
+        assertThat(awaited()).contains(withdrawal);
+        assertThat(
+                        shop.admin
+                                .get("/api/orders/" + order + "/withdrawals")
+                                .text("/withdrawals/0/refundedInAdvance"))
+                .isEqualTo("true");
+        shop.admin.post("/api/withdrawals/" + withdrawal + "/receipt", RESTOCK).expect(200);
+
+        assertThat(awaited()).doesNotContain(withdrawal);
+        var restocked = shop.saga.await(2, order, OrderReduced.class).getLast();
+        shop.saga.settleStock(restocked);
+        assertThat(restocked.left().getFirst()).isEqualTo(new ReducedLine(ALMAVIVA, 1, 0));
+        shop.awaitRefunds(order, "REFUNDED");
+        assertThat(provider.booksOf(order).returned()).isEqualTo(29_625);
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void a_return_is_received_in_part_and_less_a_deduction() {
+        var order = shop.delivered();
+        var quote = shop.customer.post(order, "quotes", Shop.linesOf(new OrderLine(ALMAVIVA, 2)));
+        assertThat(quote.expect(200).number("refund")).isEqualTo(59_250);
+        var receipt = "/api/withdrawals/" + request(order, ALMAVIVA, 2).text("id") + "/receipt";
+
+        shop.admin
+                .post(receipt, "{\"restock\":true,\"quantity\":1,\"amount\":27000}")
+                .assertProblem(400, "INVALID_REQUEST");
+        shop.admin
+                .post(receipt, "{\"restock\":true,\"quantity\":1,\"deduction\":2625}")
+                .expect(200);
+
+        settleStock(order);
+        assertThat(shop.saga.await(order, OrderRefunded.class))
+                .extracting(OrderRefunded::amount, OrderRefunded::deduction)
+                .containsExactly(27_000L, 2_625L);
+        assertThat(shop.get(order, "/withdrawals").at("/withdrawals"))
+                .extracting(it -> it.get("quantity") + " " + it.get("status").asString())
+                .containsExactlyInAnyOrder("1 REFUNDED", "1 REQUESTED");
+        assertThat(shop.brokenChecks()).isEmpty();
+    }
+
+    @Test
+    void a_replacement_is_an_order_that_costs_nothing() {
+        var order = shop.delivered();
+        var barolo = Shop.linesOf(new OrderLine(BAROLO, 1));
+        shop.customer.post(order, "replacements", barolo).expect(403);
+
+        var replacement = shop.admin.post(order, "replacements", barolo).expect(202).orderId();
+
+        assertThat(shop.get(replacement).text("replaces")).isEqualTo(order.toString());
+        assertThat(shop.admin.get("/api/orders/" + order + "/replacements").values("id"))
+                .containsExactly(replacement.toString());
+        shop.admin.post(order, "replacements", barolo).assertProblem(409, "NOT_REPLACEABLE");
+        shop.saga.send(
+                Saga.completed(
+                        replacement,
+                        List.of(new PricedLine(BAROLO, "Barolo", 20_000, 1)),
+                        20_000,
+                        0,
+                        Shop.WINDOW));
+        shop.saga.await(replacement, PaymentAuthorized.class);
+        shop.saga.commitStock(replacement);
+        shop.customer.awaitStatus(replacement, "PREPARING");
+        assertThat(shop.get(replacement).number("total")).isZero();
         assertThat(shop.brokenChecks()).isEmpty();
     }
 
@@ -126,6 +207,15 @@ class WithdrawalIT {
         var refused = stranger.post(order, "withdrawals", body(BAROLO, 1));
 
         refused.expect(404);
+    }
+
+    private List<String> awaited() {
+        return shop.admin
+                .get("/api/withdrawals?awaited=true&size=100")
+                .at("/content")
+                .valueStream()
+                .map(it -> it.get("id").asString())
+                .toList();
     }
 
     private Answer request(OrderId order, ProductId wine, int quantity) {

@@ -45,7 +45,7 @@ class DiscountSharesTest {
 
     @Test
     void a_second_discount_is_shared_by_what_the_lines_still_cost() {
-        var free = line(10_000, 1).with(1, 10_000, 0);
+        var free = line(10_000, 1).plusCouponShare(10_000);
 
         assertThat(DiscountShares.add(List.of(free, line(10_000, 1)), 500))
                 .extracting(LineItem::discount)
@@ -60,6 +60,15 @@ class DiscountSharesTest {
 
     private static LineItem line(long unitPrice, int quantity) {
         return new LineItem(
-                new ProductId(new UUID(0, unitPrice)), "A wine", unitPrice, quantity, null, 0, 0);
+                new ProductId(new UUID(0, unitPrice)),
+                "A wine",
+                null,
+                unitPrice,
+                quantity,
+                null,
+                0,
+                0,
+                null,
+                0);
     }
 }

@@ -7,6 +7,7 @@ import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
@@ -30,7 +31,8 @@ class DisputeRulesTest {
         assertThat(it.order.hold()).isEqualTo(FulfilmentHold.DISPUTE);
         it.disputed(dispute(DisputeStatus.OPEN)).assertUnchanged();
 
-        assertThat(it.disputed(dispute(decision)).batch.events()).isEmpty();
+        assertThat(it.disputed(dispute(decision)).batch.events())
+                .noneMatch(PaymentDisputed.class::isInstance);
         assertThat(it.order.hold()).isEqualTo(hold);
     }
 
@@ -72,6 +74,17 @@ class DisputeRulesTest {
         test.paid().disputed(dispute(DisputeStatus.OPEN)).disputed(dispute(DisputeStatus.CLOSED));
 
         assertThat(test.order.hold()).isEqualTo(FulfilmentHold.TEST_PAYMENT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"79000, true", "5000, false"})
+    void a_lost_dispute_is_published_once(long amount, boolean inFull) {
+        var lost = open(amount, DUE).with(DisputeStatus.LOST, NOON);
+
+        assertThat(it.disputed(lost).event(PaymentChargedBack.class))
+                .extracting(PaymentChargedBack::amount, PaymentChargedBack::inFull)
+                .containsExactly(amount, inFull);
+        it.disputed(lost).assertUnchanged();
     }
 
     @Test

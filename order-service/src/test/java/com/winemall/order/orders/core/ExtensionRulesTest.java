@@ -2,7 +2,7 @@ package com.winemall.order.orders.core;
 
 import static com.winemall.order.orders.core.StoredOrder.DUE;
 import static com.winemall.order.orders.core.StoredOrder.ID;
-import static com.winemall.order.orders.core.StoredOrder.TIMES;
+import static com.winemall.order.orders.core.StoredOrder.TIMES_TO_PAY;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class ExtensionRulesTest {
 
-    private static final Instant LATER = DUE.plus(TIMES.paymentWindow());
+    private static final Instant LATER = DUE.plus(TIMES_TO_PAY.paymentWindow());
 
     private final StoredOrder it = anOrder().accepted();
 

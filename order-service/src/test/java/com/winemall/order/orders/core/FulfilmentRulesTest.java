@@ -1,5 +1,8 @@
 package com.winemall.order.orders.core;
 
+import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
+import static com.winemall.order.orders.core.StoredOrder.BAROLO;
+import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
 import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
 import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.NOON;
@@ -13,6 +16,7 @@ import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
@@ -280,14 +284,27 @@ class FulfilmentRulesTest {
         var law = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
         var later = NOON.plus(Duration.ofDays(8));
         var it = anOrder().paid();
-        assertThat(WithdrawalPeriod.of(it.order, law).includes(NOON)).isFalse();
+        assertThat(WithdrawalPeriod.of(it.order, law, ClosedDays.NONE).includes(NOON)).isFalse();
 
         ship(it, PARCEL);
-        assertThat(WithdrawalPeriod.of(it.order, law).includes(later)).isTrue();
+        assertThat(WithdrawalPeriod.of(it.order, law, ClosedDays.NONE).includes(later)).isTrue();
 
         does(it, FulfilmentRules::deliver);
-        assertThat(WithdrawalPeriod.of(it.order, law).includes(NOON)).isTrue();
-        assertThat(WithdrawalPeriod.of(it.order, law).includes(later)).isFalse();
+        assertThat(WithdrawalPeriod.of(it.order, law, ClosedDays.NONE).includes(NOON)).isTrue();
+        assertThat(WithdrawalPeriod.of(it.order, law, ClosedDays.NONE).includes(later)).isFalse();
+    }
+
+    @Test
+    void an_order_keeps_the_days_for_a_withdrawal_under_which_it_was_placed() {
+        var it = anOrder();
+        it.order.agree(new Conditions(0, null, null, 30));
+        ship(it.paid(), PARCEL);
+        does(it, FulfilmentRules::deliver);
+
+        var period = WithdrawalPeriod.of(it.order, StoredOrder.LAW, ClosedDays.NONE);
+
+        assertThat(period.includes(NOON.plus(Duration.ofDays(30)))).isTrue();
+        assertThat(period.includes(NOON.plus(Duration.ofDays(31)))).isFalse();
     }
 
     private static void refund(StoredOrder it, List<OrderLine> lines, Long amount) {
@@ -325,6 +342,55 @@ class FulfilmentRulesTest {
     }
 
     @Test
+    void an_order_that_has_lost_bottles_is_not_shipped_until_it_is_packed_again() {
+        var it = anOrder(TO_ADDRESS).paid().then(locked -> locked.fulfilment().pack());
+
+        it.refund(BAROLO, 1, true);
+
+        assertThat(it.order.packedAt()).isNull();
+        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
+                .isInstanceOf(Outcome.ContentsNotChecked.class);
+        it.then(locked -> locked.fulfilment().pack());
+        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
+                .isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void
+            an_order_that_has_lost_bottles_is_neither_made_ready_nor_handed_over_until_it_is_packed_again() {
+        var it = anOrder(Fulfilment.pickup(STORE.id())).paid();
+
+        it.cancel(BY_CUSTOMER, ALMAVIVA, 1);
+        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ready(null, "1")))
+                .isInstanceOf(Outcome.ContentsNotChecked.class);
+        it.then(locked -> locked.fulfilment().pack())
+                .then(locked -> locked.fulfilment().ready(null, "1"));
+
+        it.cancel(BY_CUSTOMER, BAROLO, 1);
+        assertThat(it.<Outcome>change(locked -> locked.fulfilment().collect("1", CUSTOMER, "Lee")))
+                .isInstanceOf(Outcome.ContentsNotChecked.class);
+        it.then(locked -> locked.fulfilment().pack())
+                .then(locked -> locked.fulfilment().collect("1", CUSTOMER, "Lee"));
+        assertThat(it.order.status()).isEqualTo(OrderStatus.COLLECTED);
+    }
+
+    @Test
+    void a_parcel_whose_shipment_is_withdrawn_after_a_refund_is_packed_again() {
+        var it =
+                anOrder(TO_ADDRESS)
+                        .paid()
+                        .then(locked -> locked.fulfilment().pack())
+                        .then(locked -> locked.fulfilment().ship(PARCEL));
+        it.refund(BAROLO, 1, false);
+
+        it.then(locked -> locked.fulfilment().withdrawShipment());
+
+        assertThat(it.order.packedAt()).isNull();
+        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
+                .isInstanceOf(Outcome.ContentsNotChecked.class);
+    }
+
+    @Test
     void a_parcel_whose_address_was_changed_is_sent_only_after_it_was_packed() {
         var stored = anOrder(TO_ADDRESS).paid();
         changeAddress(stored, TO_OFFICE, false);
@@ -335,5 +401,61 @@ class FulfilmentRulesTest {
 
         assertThat(unchecked).isEqualTo(new Outcome.AddressNotChecked());
         assertThat(stored.order.status()).isEqualTo(OrderStatus.SHIPPING);
+    }
+
+    @Test
+    void a_delivery_that_was_recorded_by_mistake_is_withdrawn_with_its_deadline_for_returns() {
+        var it = anOrder(TO_ADDRESS).delivered();
+
+        does(it, FulfilmentRules::withdrawDelivery);
+
+        assertThat(it.event(OrderEvent.DeliveryWithdrawn.class).version())
+                .isEqualTo(it.order.version());
+        assertThat(it.order.status()).isEqualTo(OrderStatus.SHIPPING);
+        assertThat(it.order.receivedAt()).isNull();
+        assertThat(does(it, FulfilmentRules::withdrawDelivery))
+                .isInstanceOf(Outcome.WrongStatus.class);
+    }
+
+    @Test
+    void an_order_that_is_not_ready_after_all_loses_its_code_and_its_deadline() {
+        var it = anOrder().paid().then(order -> order.fulfilment().ready(null, "111111"));
+
+        does(it, FulfilmentRules::withdrawReadiness);
+
+        assertThat(it.event(OrderEvent.ReadinessWithdrawn.class).version())
+                .isEqualTo(it.order.version());
+        assertThat(it.order.status()).isEqualTo(OrderStatus.PREPARING);
+        assertThat(it.order.dueAt()).isNull();
+        does(it, rules -> rules.ready(null, "222222"));
+        assertThat(does(it, rules -> rules.collect("111111", StoredOrder.CUSTOMER, "Park")))
+                .isEqualTo(new Outcome.WrongCode());
+    }
+
+    @Test
+    void only_staff_change_the_country_of_a_paid_order_and_only_to_one_that_the_shop_sends_to() {
+        var it = anOrder(TO_ADDRESS).accepted();
+        it.fulfilment =
+                new FulfilmentSettings(
+                        false, true, Duration.ZERO, List.of(), 0, null, List.of("JP", "FR"));
+
+        assertThat(does(it, rules -> rules.changeAddress(in("US"), false)))
+                .isEqualTo(new Outcome.CountryNotServed());
+        assertThat(does(it, rules -> rules.changeAddress(in("KR"), false)))
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(does(it, rules -> rules.changeAddress(in("JP"), false)))
+                .isInstanceOf(Outcome.Done.class);
+        it.paid();
+        assertThat(does(it, rules -> rules.changeAddress(in("FR"), false)))
+                .isEqualTo(new Outcome.CountryIsFixed());
+        assertThat(does(it, rules -> rules.changeAddress(in("US"), true)))
+                .isEqualTo(new Outcome.CountryNotServed());
+        assertThat(does(it, rules -> rules.changeAddress(in("FR"), true)))
+                .isInstanceOf(Outcome.Done.class);
+    }
+
+    private static Fulfilment in(String country) {
+        return Fulfilment.delivery(
+                new Fulfilment.Address("Lee", "02", "1", "Main Street", null, country));
     }
 }

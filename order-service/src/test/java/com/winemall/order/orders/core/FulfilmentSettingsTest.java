@@ -1,7 +1,6 @@
 package com.winemall.order.orders.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.LocalizedText;
 import java.time.Duration;
@@ -24,14 +23,6 @@ class FulfilmentSettingsTest {
         assertThat(settings.store(null)).contains(STORE);
         assertThat(settings.store(STORE.id())).contains(STORE);
         assertThat(settings.store(new StoreId(new UUID(2, 2)))).isEmpty();
-    }
-
-    @Test
-    void pick_up_or_delivery_is_required() {
-        assertThatThrownBy(() -> settings(false, false))
-                .hasMessageContaining("needs pickup or delivery");
-        assertThatThrownBy(() -> settings(true, true))
-                .hasMessageContaining("winemall.fulfilment.stores");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.NOON;
 import static com.winemall.order.orders.core.StoredOrder.STORE;
 import static com.winemall.order.orders.core.StoredOrder.TIMES;
+import static com.winemall.order.orders.core.StoredOrder.TIMES_TO_PAY;
 import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
@@ -42,8 +43,9 @@ class LockedOrderTest {
 
         var lines =
                 List.of(
-                        new LineItem(ALMAVIVA, "Almaviva", 30_000, 2, 29_000L, 750, 0),
-                        new LineItem(BAROLO, "Barolo", 20_000, 1, null, 250, 0));
+                        new LineItem(
+                                ALMAVIVA, "Almaviva", null, 30_000, 2, 29_000L, 750, 0, null, 0),
+                        new LineItem(BAROLO, "Barolo", null, 20_000, 1, null, 250, 0, null, 0));
         assertThat(it.order.bill()).isEqualTo(new Bill(lines, 80_000, 1_000, 0));
         assertThat(it.order)
                 .extracting(
@@ -91,7 +93,9 @@ class LockedOrderTest {
     @ParameterizedTest
     @CsvSource({"29000, true", "30000, false", "31000, false", ", false"})
     void a_price_that_has_risen_since_the_customer_saw_it_is_told(Long shown, boolean isTold) {
-        assertThat(new LineItem(ALMAVIVA, "Almaviva", 30_000, 1, shown, 0, 0).hasRisen())
+        assertThat(
+                        new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 1, shown, 0, 0, null, 0)
+                                .hasRisen())
                 .isEqualTo(isTold);
     }
 
@@ -109,9 +113,9 @@ class LockedOrderTest {
 
         assertThat(wish.lines()).containsExactly(new OrderLine(ALMAVIVA, 2, 30_000L));
         assertThat(List.of(wish, placed(anOrderOfAnEvent(WhenOutOfStock.RESERVE))))
-                .allMatch(it -> it.paymentWindow().equals(TIMES.reservationWindow()));
+                .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.reservationWindow()));
         assertThat(List.of(placed(anOrder()), placed(anOrderOfAnEvent(WhenOutOfStock.CANCEL))))
-                .allMatch(it -> it.paymentWindow().equals(TIMES.paymentWindow()));
+                .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.paymentWindow()));
     }
 
     @Test
@@ -280,7 +284,8 @@ class LockedOrderTest {
     }
 
     private static OrderAwaitingStock awaiting(long version, int position) {
-        return new OrderAwaitingStock(ID, version, CUSTOMER, ALMAVIVA, "Almaviva", position, DUE);
+        return new OrderAwaitingStock(
+                ID, version, CUSTOMER, ALMAVIVA, "Almaviva", position, DUE, null);
     }
 
     @Test
@@ -293,7 +298,9 @@ class LockedOrderTest {
                 new FulfilmentSettings(
                         true, false, Duration.ofDays(14), List.of(StoredOrder.STORE), 0, null);
 
-        for (var stored : List.of(preparing, ready, withoutChoice)) {
+        var withoutAddress = anOrder().paid();
+
+        for (var stored : List.of(preparing, ready, withoutChoice, withoutAddress)) {
             stored.then(LockedOrder::customerLeft);
 
             assertThat(stored.order.status()).isEqualTo(OrderStatus.CANCELLED);

@@ -61,7 +61,8 @@ class PaymentRulesTest {
                 .isEmpty();
 
         var purchase =
-                new Purchase(completed(2, 0, 0).lines(), 1_000, SEOUL, SEOUL, false, null, null);
+                new Purchase(
+                        completed(2, 0, 0).lines(), 1_000, SEOUL, SEOUL, false, null, null, null);
         assertThat(it.answered(new Captured()).batch.events())
                 .containsExactly(new OrderPaid(ID, 5, CUSTOMER, 3, TOTAL, NOON, purchase));
         assertThat(it.batch.paid()).containsExactly(it.order);

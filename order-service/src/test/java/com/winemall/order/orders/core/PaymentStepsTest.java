@@ -100,8 +100,10 @@ class PaymentStepsTest {
     void a_refund_that_the_provider_has_is_not_asked_for_again() {
         var refund = refundOfCancelledOrder();
 
-        assertThat(refundSteps().next(refund, it.payment)).isEqualTo(new Refunded());
-        assertThat(refundSteps().next(refund, it.payment)).isEqualTo(new Refunded());
+        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+                .isEqualTo(new Refunded());
+        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+                .isEqualTo(new Refunded());
 
         assertThat(provider.callsAbout(ID)).containsExactly(ID + "/refund/rest");
     }
@@ -112,8 +114,10 @@ class PaymentStepsTest {
         var confirmed = refund.after(new Refunded(), StoredOrder.PAYMENTS, NOON);
         provider.forget(ID);
 
-        assertThat(refundSteps().next(refund, it.payment)).isInstanceOf(RefundFailed.class);
-        assertThat(refundSteps().next(confirmed, it.payment)).isEqualTo(new Refunded());
+        assertThat(refundSteps().next(refund, it.payment, List.of(refund), false))
+                .isInstanceOf(RefundFailed.class);
+        assertThat(refundSteps().next(confirmed, it.payment, List.of(confirmed), false))
+                .isEqualTo(new Refunded());
     }
 
     @Test

@@ -229,11 +229,19 @@ class PossibleOrdersTest {
                             discount,
                             subtotal - discount,
                             false,
-                            DUE));
+                            DUE,
+                            null));
         }
         outcomes.add(
                 new OrderOutcome.OrderAwaitingStock(
-                        ID, version, CUSTOMER, StoredOrder.ALMAVIVA, "Almaviva 2020", 3, DUE));
+                        ID,
+                        version,
+                        CUSTOMER,
+                        StoredOrder.ALMAVIVA,
+                        "Almaviva 2020",
+                        3,
+                        DUE,
+                        null));
         Stream.of(CancelReason.values()).forEach(reason -> outcomes.add(canceled(version, reason)));
         return outcomes;
     }
@@ -276,6 +284,7 @@ class PossibleOrdersTest {
                         order.hold(),
                         order.packedAt() != null,
                         order.addressChangedAt() != null,
+                        order.status().isInShop() && order.contentsChangedAt() != null,
                         order.isRefunded(),
                         order.cancellation() != null,
                         refund == null ? null : refund.state())

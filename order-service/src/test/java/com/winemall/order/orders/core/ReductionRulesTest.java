@@ -14,6 +14,7 @@ import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -22,8 +23,10 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
 import com.winemall.order.orders.core.PaymentProvider.Declined;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,10 +80,7 @@ class ReductionRulesTest {
         assertThat(
                         List.of(
                                 cancel(anOrder(), THE_BAROLO),
-                                cancel(anOrder().delivered(), THE_BAROLO),
-                                cancel(
-                                        anOrderOfAnEvent(WhenOutOfStock.CANCEL).accepted(),
-                                        THE_BAROLO)))
+                                cancel(anOrder().delivered(), THE_BAROLO)))
                 .hasOnlyElementsOfType(Outcome.NotPossible.class);
     }
 
@@ -160,16 +160,64 @@ class ReductionRulesTest {
     }
 
     @Test
-    void bottles_of_a_sale_event_are_refunded_together_and_restocked_until_they_are_sent() {
+    void one_bottle_of_a_sale_is_refunded_or_cancelled_and_the_customer_keeps_the_others() {
         var it = anOrderOfAnEvent(WhenOutOfStock.CANCEL).paid();
+
+        refund(it, null, false, ONE_ALMAVIVA);
+        cancel(it, THE_BAROLO);
+
+        assertThat(it.event(OrderReduced.class).left())
+                .containsExactly(new ReducedLine(ALMAVIVA, 1, 1), new ReducedLine(BAROLO, 0, 0));
+        assertThat(it.order)
+                .extracting(Order::status, Order::total, Order::hasWrittenOff)
+                .containsExactly(OrderStatus.PREPARING, 29_625L, true);
+    }
+
+    @Test
+    void an_amount_for_one_wine_or_for_the_delivery_leaves_the_worth_of_the_other_wines() {
+        var it = anOrder().after(completed(2, 1_000, 3_000)).delivered();
+
+        refund(it, 10_000, new AmountFor.Wine(ALMAVIVA));
+        refund(it, 3_000, new AmountFor.Delivery());
+        refund(it, null, true, THE_BAROLO);
+        refund(it, null, true, BOTH_ALMAVIVAS);
+
+        assertThat(it.refunds.values())
+                .extracting(Refund::amount)
+                .containsExactly(10_000L, 3_000L, 19_750L, 49_250L);
+    }
+
+    @Test
+    void an_amount_is_not_more_than_the_price_of_what_it_is_for() {
+        var it = anOrder().after(completed(2, 1_000, 3_000)).delivered();
 
         assertThat(
                         List.of(
-                                refund(it, null, true, THE_BAROLO),
-                                refund(it, null, false, BOTH_ALMAVIVAS, THE_BAROLO)))
-                .hasOnlyElementsOfType(Outcome.NotPossible.class);
-        refund(it, null, true, BOTH_ALMAVIVAS, THE_BAROLO);
-        assertThat(it.event(OrderCancelRequested.class).writtenOff()).isNull();
+                                refund(it, 19_751, new AmountFor.Wine(BAROLO)),
+                                refund(it, 3_001, new AmountFor.Delivery()),
+                                refund(it, 1, new AmountFor.Wine(new ProductId(new UUID(0, 9))))))
+                .hasOnlyElementsOfType(Outcome.TooMuch.class);
+        assertThat(it.refunds).isEmpty();
+    }
+
+    @Test
+    void the_words_of_reductions_and_refunds_are_deleted_with_those_of_the_order() {
+        var it = anOrder().delivered();
+        it.refund(BAROLO, 1, false);
+        var refund = it.batch.refundCalls().getFirst();
+        it.then(locked ->
+                        locked.refunds()
+                                .answered(refund, new PaymentProvider.RefundFailed("card closed")))
+                .then(locked ->
+                        locked.refunds().settle(refund.id(), "To Kim's account 1234", "Lee"));
+
+        it.then(LockedOrder::erasePersonalData);
+
+        assertThat(it.reductions.values())
+                .singleElement()
+                .extracting(Reduction::reason, Reduction::message, Reduction::amount)
+                .containsExactly(null, null, 19_750L);
+        assertThat(it.refunds.get(refund.id()).settlement()).isEmpty();
     }
 
     @Test
@@ -207,6 +255,11 @@ class ReductionRulesTest {
 
     private static StoredOrder repeatAt(StoredOrder it, int seconds) {
         return it.at(NOON.plusSeconds(seconds)).then(locked -> locked.reductions().handleDue());
+    }
+
+    private static Outcome refund(StoredOrder it, long amount, AmountFor subject) {
+        var wanted = new ReduceOrder(List.of(), amount, "label", null, false, subject, false);
+        return it.change(locked -> locked.reductions().refund(wanted));
     }
 
     private static Outcome cancel(StoredOrder it, OrderLine... lines) {

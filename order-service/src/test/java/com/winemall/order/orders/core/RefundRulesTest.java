@@ -6,6 +6,8 @@ import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
@@ -37,6 +39,40 @@ class RefundRulesTest {
         answer(new RefundFailed("card closed"));
 
         assertThat(it.event(OrderEvent.RefundFailed.class).wasConfirmed()).isTrue();
+    }
+
+    @Test
+    void the_event_names_the_wines_that_are_refunded_and_those_that_stay() {
+        var wanted =
+                new ReduceOrder(
+                        List.of(new OrderLine(StoredOrder.ALMAVIVA, 1)), null, "cork", null, false);
+        var asked =
+                it.delivered()
+                        .then(locked -> locked.reductions().refund(wanted))
+                        .batch
+                        .refundCalls()
+                        .getFirst();
+
+        var event =
+                it.then(locked -> locked.refunds().answered(asked, new Refunded()))
+                        .event(OrderRefunded.class);
+
+        var almaviva = new PricedLine(StoredOrder.ALMAVIVA, "Almaviva", 30_000, 1);
+        assertThat(event.removed()).containsExactly(almaviva);
+        assertThat(event.kept())
+                .containsExactly(almaviva, new PricedLine(StoredOrder.BAROLO, "Barolo", 20_000, 1));
+    }
+
+    @Test
+    void the_refund_of_a_cancelled_order_is_for_all_its_wines() {
+        requested();
+
+        var event = answer(new Refunded()).event(OrderRefunded.class);
+
+        assertThat(event.removed())
+                .extracting(PricedLine::name)
+                .containsExactly("Almaviva", "Barolo");
+        assertThat(event.kept()).isEmpty();
     }
 
     @Test

@@ -14,20 +14,21 @@ class SplitTest {
     private static final ProductId BAROLO = new ProductId(new UUID(0, 2));
     private static final List<LineItem> LINES =
             List.of(
-                    new LineItem(ALMAVIVA, "Almaviva", 30_000, 3, null, 1_000, 0),
-                    new LineItem(BAROLO, "Barolo", 20_000, 1, null, 222, 0));
+                    new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 3, null, 1_000, 0, null, 0),
+                    new LineItem(BAROLO, "Barolo", null, 20_000, 1, null, 222, 0, null, 0));
 
     @Test
     void units_take_their_share_of_the_discount_with_them() {
         var split = Split.of(LINES, List.of(new OrderLine(ALMAVIVA, 1)), true).orElseThrow();
 
         assertThat(split.removed())
-                .containsExactly(new LineItem(ALMAVIVA, "Almaviva", 30_000, 1, null, 333, 0));
+                .containsExactly(
+                        new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 1, null, 333, 0, null, 0));
         assertThat(split.rest())
                 .containsExactly(
-                        new LineItem(ALMAVIVA, "Almaviva", 30_000, 2, null, 667, 0),
+                        new LineItem(ALMAVIVA, "Almaviva", null, 30_000, 2, null, 667, 0, null, 0),
                         LINES.getLast());
-        assertThat(split.price() + split.restPrice()).isEqualTo(110_000 - 1_222);
+        assertThat(priceOf(split.removed()) + priceOf(split.rest())).isEqualTo(110_000 - 1_222);
     }
 
     @Test
@@ -36,7 +37,7 @@ class SplitTest {
         long refunded = 0;
         for (var wine : List.of(ALMAVIVA, BAROLO, ALMAVIVA, ALMAVIVA)) {
             var split = Split.of(lines, List.of(new OrderLine(wine, 1)), true).orElseThrow();
-            refunded += split.price();
+            refunded += priceOf(split.removed());
             lines = split.rest();
         }
 
@@ -49,7 +50,7 @@ class SplitTest {
         var split = Split.of(LINES, List.of(new OrderLine(BAROLO, 1)), false).orElseThrow();
 
         assertThat(split.rest().getLast())
-                .isEqualTo(new LineItem(BAROLO, "Barolo", 20_000, 0, null, 0, 1));
+                .isEqualTo(new LineItem(BAROLO, "Barolo", null, 20_000, 0, null, 0, 1, null, 0));
     }
 
     @Test
@@ -63,5 +64,9 @@ class SplitTest {
                 .isEmpty();
         assertThat(Split.of(LINES, List.of(new OrderLine(new ProductId(new UUID(0, 3)), 1)), true))
                 .isEmpty();
+    }
+
+    private static long priceOf(List<LineItem> lines) {
+        return lines.stream().mapToLong(LineItem::price).sum();
     }
 }

@@ -7,6 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -20,9 +21,13 @@ import com.winemall.order.orders.core.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.PaymentProvider.Captured;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.TimesToPay;
+import com.winemall.settings.Vat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +45,12 @@ public final class StoredOrder {
 
     public static final OrderTimes TIMES =
             new OrderTimes(
-                    Duration.ofMinutes(5),
-                    Duration.ofMinutes(10),
                     Duration.ofDays(7),
                     Duration.ofSeconds(30),
                     Duration.ofMinutes(10),
                     Duration.ofSeconds(4));
+    static final TimesToPay TIMES_TO_PAY =
+            new TimesToPay(Duration.ofMinutes(5), Duration.ofMinutes(10));
     static final PaymentSettings PAYMENTS =
             new PaymentSettings(
                     Duration.ofSeconds(5),
@@ -54,7 +59,7 @@ public final class StoredOrder {
                     100,
                     Duration.ofMinutes(10));
     static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-    static final Instant DUE = NOON.plus(TIMES.paymentWindow());
+    static final Instant DUE = NOON.plus(TIMES_TO_PAY.paymentWindow());
     static final OrderId ID = new OrderId(new UUID(0, 1));
     static final CustomerId CUSTOMER = new CustomerId(new UUID(0, 2));
     static final ProductId ALMAVIVA = new ProductId(new UUID(0, 3));
@@ -64,6 +69,9 @@ public final class StoredOrder {
     static final PaymentToken CARD = new PaymentToken("tok_ok");
     static final Order.Cancellation BY_CUSTOMER =
             new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, "changed my mind");
+    static final Order.Cancellation BY_STAFF =
+            new Order.Cancellation(CancelReason.OPERATOR, "broken");
+    static final ConsumerLaw LAW = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
     static final Order.Shipment PARCEL = new Order.Shipment("Vine Post", "1");
     static final LocalizedText SEOUL = new LocalizedText("서울", "Seoul");
     static final Store STORE =
@@ -73,6 +81,8 @@ public final class StoredOrder {
 
     Instant now = NOON;
     PaymentMode mode = WON;
+    ConsumerLaw law = LAW;
+    Vat vat = new Vat(null);
     FulfilmentSettings fulfilment =
             new FulfilmentSettings(
                     true, true, Duration.ofDays(14), List.of(STORE), 3_000, 100_000L);
@@ -85,6 +95,17 @@ public final class StoredOrder {
     final Map<ReductionId, Reduction> reductions = new LinkedHashMap<>();
     final Map<UUID, Refund> refunds = new LinkedHashMap<>();
     final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
+    final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
+    final Map<OrderId, Order> replacements = new LinkedHashMap<>();
+
+    /// Null unless this order is a replacement.
+    StoredOrder replaced;
+
+    ClosedDays closedDays = ClosedDays.NONE;
+
+    /// The orders of the same shop, this one included. Rules can change those in its box.
+    private List<StoredOrder> neighbours = new ArrayList<>(List.of(this));
+
     private PaymentExtension extension;
     private int ids;
 
@@ -109,6 +130,38 @@ public final class StoredOrder {
                         wanted,
                         TIMES,
                         NOON));
+    }
+
+    /// Returns an order of these lines that can be paid. Its delivery costs 3,000 won, and is free
+    /// from 100,000 won.
+    ///
+    /// @param couponMinimum null if the coupon has none
+    static StoredOrder anOrderOf(
+            Fulfilment wanted, long discount, Long couponMinimum, PricedLine... lines) {
+        long subtotal = Stream.of(lines).mapToLong(it -> it.unitPrice() * it.quantity()).sum();
+        long deliveryCost = wanted.address() != null && subtotal < 100_000 ? 3_000 : 0;
+        return anOrder(wanted)
+                .after(
+                        new OrderCompleted(
+                                ID,
+                                2,
+                                CUSTOMER,
+                                List.of(lines),
+                                null,
+                                subtotal,
+                                discount,
+                                subtotal - discount + deliveryCost,
+                                false,
+                                DUE,
+                                couponMinimum));
+    }
+
+    static PricedLine almaviva(int quantity, long price) {
+        return new PricedLine(ALMAVIVA, "Almaviva", price, quantity);
+    }
+
+    static PricedLine barolo(int quantity, long price) {
+        return new PricedLine(BAROLO, "Barolo", price, quantity);
     }
 
     static StoredOrder anOrderOfAnEvent(WhenOutOfStock whenOutOfStock) {
@@ -139,32 +192,58 @@ public final class StoredOrder {
         copy.reductions.putAll(reductions);
         copy.refunds.putAll(refunds);
         copy.disputes.putAll(disputes);
+        copy.withdrawals.putAll(withdrawals);
+        copy.replacements.putAll(replacements);
+        copy.closedDays = closedDays;
         return copy;
+    }
+
+    StoredOrder beside(StoredOrder other) {
+        neighbours = other.neighbours;
+        neighbours.add(this);
+        return this;
     }
 
     /// One transaction.
     <R> R change(Function<LockedOrder, R> rule) {
+        return changeWith(this, rule);
+    }
+
+    /// One transaction that has locked another order, too.
+    <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
         var sources =
                 new OrderBatch.Sources(
                         _ -> Stream.ofNullable(payment).toList(),
                         _ -> Stream.ofNullable(extension).toList(),
                         _ -> reductions.values(),
                         _ -> refunds.values(),
-                        _ -> disputes.values());
+                        _ -> disputes.values(),
+                        _ -> withdrawals.values(),
+                        _ -> neighbours.stream().map(it -> reread(it.order)).toList(),
+                        _ -> replacements.values(),
+                        _ -> List.of(replaced.order),
+                        () -> closedDays);
         batch =
                 new OrderBatch(
                         now,
-                        new OrderSettings(TIMES, fulfilment, PAYMENTS, mode, ZoneOffset.UTC),
+                        new OrderSettings(
+                                TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, law, vat),
                         () -> new UUID(2, ++ids),
-                        List.of(reread(order)),
+                        List.of(reread(order), reread(other.order)),
                         sources);
-        var result = rule.apply(batch.get(ID));
-        batch.changedOrders().forEach(it -> order = it);
+        var result = rule.apply(batch.get(order.id()));
+        for (var changed : batch.changedOrders()) {
+            neighbours.stream()
+                    .filter(it -> it.order.id().equals(changed.id()))
+                    .forEach(it -> it.order = changed);
+        }
         batch.changedPayments().forEach(it -> payment = it);
         batch.changedExtensions().forEach(it -> extension = it);
         batch.changedReductions().forEach(it -> reductions.put(it.id(), it));
         batch.changedRefunds().forEach(it -> refunds.put(it.id(), it));
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
+        batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
+        batch.placedOrders().forEach(it -> replacements.put(it.id(), it));
         return result;
     }
 
@@ -229,6 +308,44 @@ public final class StoredOrder {
         return then(it -> it.disputes().update(List.of(dispute)));
     }
 
+    ReduceOrder.Outcome cancel(Order.Cancellation why, ProductId wine, int quantity) {
+        return change(it -> it.reductions().cancel(List.of(new OrderLine(wine, quantity)), why));
+    }
+
+    ReduceOrder.Outcome refund(ProductId wine, int quantity, boolean restock) {
+        var wanted =
+                new ReduceOrder(
+                        List.of(new OrderLine(wine, quantity)), null, "cork", "Sorry.", restock);
+        return change(it -> it.reductions().refund(wanted));
+    }
+
+    /// Returns the id of the withdrawal.
+    UUID announce(ProductId wine, int quantity) {
+        var outcome = change(it -> it.withdrawals().request(wine, quantity));
+        return ((WithdrawalRules.Outcome.Done) outcome).withdrawal().id();
+    }
+
+    WithdrawalRules.Outcome receive(
+            UUID withdrawal, Integer quantity, long deduction, boolean restock) {
+        return change(it ->
+                it.withdrawals()
+                        .receive(
+                                withdrawal,
+                                new Withdrawal.Receipt(quantity, deduction, restock, null)));
+    }
+
+    /// Closes the shop between these days after [#NOON], and goes to the first of them.
+    StoredOrder closed(int fromDay, int untilDay) {
+        var periods = new ArrayList<>(closedDays.periods());
+        periods.add(new ClosedDays.Period(day(fromDay), day(untilDay)));
+        closedDays = new ClosedDays(periods);
+        return at(day(fromDay));
+    }
+
+    static Instant day(int afterNoon) {
+        return NOON.plus(Duration.ofDays(afterNoon));
+    }
+
     /// The only event of the last change.
     <E extends OrderEvent> E event(Class<E> type) {
         assertThat(batch.events()).hasSize(1);
@@ -244,6 +361,7 @@ public final class StoredOrder {
                                 batch.changedReductions(),
                                 batch.changedRefunds(),
                                 batch.changedDisputes(),
+                                batch.changedWithdrawals(),
                                 batch.events()))
                 .allMatch(List::isEmpty);
     }
@@ -263,7 +381,8 @@ public final class StoredOrder {
                 discount,
                 80_000 - discount + deliveryCost,
                 false,
-                DUE);
+                DUE,
+                null);
     }
 
     static OrderCanceled canceled(long version, CancelReason reason) {

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.payments.RememberingProvider;
 import com.winemall.test.TestTopic;
 import java.time.Instant;
 import java.util.List;
@@ -86,6 +90,81 @@ class CustomerLeftIT {
 
         assertThat(afterPoll).isEqualTo("NOTPAYED");
         assertThat(shop.get(order).text("status")).isEqualTo("CANCELLED");
+    }
+
+    @Test
+    void staff_can_reach_a_former_customer_until_a_refused_refund_is_paid(
+            @Autowired RememberingProvider provider) {
+        var order = shop.paid();
+        provider.answerRefunds(order, new PaymentProvider.RefundFailed("the card is closed"));
+
+        leave();
+        shop.awaitRefunds(order, "FAILED");
+        customers.deletePersonalData();
+
+        assertThat(contact().expect(200).text("email")).isEqualTo("kim@example.test");
+        shop.newStaff("CELLAR")
+                .get("/api/customers/" + shop.customer.id() + "/contact")
+                .expect(403);
+
+        shop.admin
+                .post(
+                        "/api/payments/refunds/" + order + "/settlement",
+                        "{\"settlement\":\"Bank transfer\"}")
+                .expect(200);
+        customers.deletePersonalData();
+
+        contact().expect(404);
+    }
+
+    @Test
+    void the_words_that_staff_typed_for_a_refund_are_erased_with_the_address() {
+        var order = shop.delivered();
+        shop.admin
+                .post(
+                        order,
+                        "refunds",
+                        "{\"reason\":\"Kim called\",\"message\":\"Dear Kim\",\"amount\":1000,\"restock\":false}")
+                .expect(201);
+        shop.awaitRefunds(order, "REFUNDED");
+        jdbc.sql("insert into former_customer (customer_id, left_at) values (?, now())")
+                .param(shop.customer.id().value())
+                .update();
+        var refunds = "/api/orders/" + order + "/refunds";
+        customers.deletePersonalData();
+        assertThat(shop.admin.get(refunds).body().toString()).contains("Kim called", "Dear Kim");
+
+        jdbc.sql(
+                        "update customer_order set updated_at = now() - interval '5 years 2 days' where id = ?")
+                .param(order.value())
+                .update();
+        customers.deletePersonalData();
+
+        assertThat(shop.admin.get(refunds).body().toString())
+                .contains("1000")
+                .doesNotContain("Kim");
+    }
+
+    @Test
+    void no_contact_is_kept_of_a_customer_who_is_owed_nothing() {
+        shop.delivered();
+        var unpaid = shop.accepted();
+
+        leave();
+
+        shop.customer.awaitStatus(unpaid, "CANCELLED");
+        contact().expect(404);
+    }
+
+    private void leave() {
+        var contact = new Contact("kim@example.test", "Kim", "ko");
+        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
+            members.send(new CustomerLeft(shop.customer.id(), 3, Instant.now(), contact));
+        }
+    }
+
+    private Answer contact() {
+        return shop.admin.get("/api/customers/" + shop.customer.id() + "/contact");
     }
 
     private OrderId orderToAddress() {

@@ -3,9 +3,9 @@ package com.winemall.order.orders.web;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.sales.KnownMembers;
+import com.winemall.settings.AdultsOnly;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.tokens.AdultsOnly;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,8 @@ class CustomerOrderControllerTest {
     void staff_cannot_order_for_a_customer_whose_age_is_not_checked(AdultsOnly adultCheck) {
         var members = new KnownMembers();
         var customer = members.add("Kim", true).id().value();
-        var controller = new CustomerOrderController(null, null, members, new AgeCheck(adultCheck));
+        var controller =
+                new CustomerOrderController(null, null, members, new AgeCheck(() -> adultCheck));
         var body =
                 new NewOrder(
                         List.of(new NewOrder.Line(UUID.randomUUID(), 1, null)),

@@ -177,6 +177,18 @@ class PortOneProviderTest {
                 .isEqualTo(new Unknown("IDEMPOTENCY_OUTSTANDING_REQUEST"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"401, true", "403, true", "500, false"})
+    void a_ledger_that_cannot_be_read_says_whether_the_key_is_wrong(
+            int status, boolean isKeyRefused) {
+        portOne.answer("GET /payment-events-by-cursor", status, "{}");
+
+        assertThatThrownBy(() -> provider.ledger(Instant.EPOCH, Instant.EPOCH, null))
+                .isInstanceOfSatisfying(
+                        PaymentProvider.LedgerUnavailable.class,
+                        e -> assertThat(e.isKeyRefused()).isEqualTo(isKeyRefused));
+    }
+
     @Test
     void a_wrong_key_alerts_the_operator_and_declines_no_card() {
         portOne.answer(CONFIRM, 401, refusedConfirmation("UNAUTHORIZED"));
@@ -449,6 +461,6 @@ class PortOneProviderTest {
                         "CARD",
                         cashReceipt);
         return new PortOneProvider(
-                settings, mode, RestClient.builder(), TestGuard.of(meters), clock);
+                settings, () -> mode, RestClient.builder(), TestGuard.of(meters), clock);
     }
 }

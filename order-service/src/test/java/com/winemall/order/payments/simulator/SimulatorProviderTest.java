@@ -310,7 +310,7 @@ class SimulatorProviderTest {
         var settings = new ProviderSettings(simulator.url(), timeLimit, new Secret(WEBHOOK_SECRET));
         return new SimulatorProvider(
                 settings,
-                WON,
+                () -> WON,
                 RestClient.builder(),
                 TestGuard.of(meters),
                 new MockEnvironment(),

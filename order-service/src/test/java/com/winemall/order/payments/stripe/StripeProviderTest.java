@@ -33,6 +33,7 @@ import com.winemall.order.orders.core.PaymentProvider.Released;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.order.payments.TestGuard;
+import com.winemall.settings.InitialSettings;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.Secret;
@@ -97,6 +98,7 @@ class StripeProviderTest {
                 .containsExactlyInAnyOrder(
                         "amount=55000",
                         "currency=krw",
+                        "description=Cave+" + ORDER.number().replace(' ', '+'),
                         "capture_method=manual",
                         "allowed_payment_method_types[0]=card",
                         "metadata[order_id]=" + ORDER);
@@ -164,6 +166,18 @@ class StripeProviderTest {
 
         stripe.answer(CAPTURE, 500, "{\"error\": {\"type\": \"api_error\"}}");
         assertThat(provider.capture(CHARGE)).isInstanceOf(Unknown.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, true", "403, true", "500, false"})
+    void a_ledger_that_cannot_be_read_says_whether_the_key_is_wrong(
+            int status, boolean isKeyRefused) {
+        stripe.answer("GET /v1/events", status, "{\"error\": {\"type\": \"api_error\"}}");
+
+        assertThatThrownBy(() -> provider.ledger(Instant.EPOCH, Instant.EPOCH, null))
+                .isInstanceOfSatisfying(
+                        PaymentProvider.LedgerUnavailable.class,
+                        e -> assertThat(e.isKeyRefused()).isEqualTo(isKeyRefused));
     }
 
     @Test
@@ -414,8 +428,8 @@ class StripeProviderTest {
         assertThat(page.next()).isEqualTo("evt_1");
         assertThat(page.entries())
                 .containsExactly(
-                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 5_000, WON),
-                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 0, WON));
+                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 5_000, WON, "pi_1"),
+                        new LedgerEntry(ORDER, Money.CAPTURED, 55_000, 0, WON, "pi_1"));
         assertThat(stripe.requests().getLast().query())
                 .contains("created[gte]=1000", "created[lte]=1600", "starting_after=evt_0");
     }
@@ -519,7 +533,8 @@ class StripeProviderTest {
         return new StripeProvider(
                 settings,
                 new ShopUrl("https://shop.example"),
-                mode,
+                () -> InitialSettings.of(Map.of("winemall.shop.name", "Cave")),
+                () -> mode,
                 TestGuard.of(new SimpleMeterRegistry()),
                 clock);
     }

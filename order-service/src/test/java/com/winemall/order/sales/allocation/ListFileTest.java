@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.sales.allocation.ListFile.Row;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.ProblemException;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -36,16 +39,41 @@ class ListFileTest {
         var file =
                 "\uFEFF이메일,2024,수량\n\nkim@example.com,12,3\n".getBytes(Charset.forName(encoding));
 
-        assertThat(ListFile.read(file)).containsExactly(new Row(3, "kim@example.com", 3));
+        assertThat(read(file)).containsExactly(new Row(3, "kim@example.com", 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a@example.com\t12\t3",
+                "a@example.com 12 3",
+                "a@example.com\t1.5",
+                "a@example.com\t-1",
+                "a@example.com",
+                "Email Address,Bottles 2026,MEMBER_RATING\na@example.com,,2"
+            })
+    void a_quantity_is_never_guessed(String list) {
+        assertThat(read(list))
+                .singleElement()
+                .matches(row -> row.email().equals("a@example.com") && row.quantity() == null);
     }
 
     @Test
-    void a_quantity_is_never_guessed() {
-        assertThat(
-                        read(
-                                "a@example.com\t12\t3\nb@example.com\t1.5\nc@example.com\t-1\nd@example.com"))
-                .hasSize(4)
-                .allMatch(row -> row.quantity() == null);
+    void a_korean_file_gets_its_bottles_from_their_column_and_never_from_the_grades() {
+        var file =
+                "이메일,등급,수량\nkim@example.com,1,2병\nlee@example.com,3,"
+                        .getBytes(Charset.forName("x-windows-949"));
+
+        assertThat(read(file))
+                .containsExactly(
+                        new Row(2, "kim@example.com", 2), new Row(3, "lee@example.com", null));
+    }
+
+    @Test
+    void a_row_that_is_typed_below_pasted_ones_need_not_have_their_columns() {
+        assertThat(read("Kim\tkim@example.com\t3\nlee@example.com 1"))
+                .containsExactly(
+                        new Row(1, "kim@example.com", 3), new Row(2, "lee@example.com", 1));
     }
 
     @Test
@@ -60,6 +88,12 @@ class ListFileTest {
     }
 
     private static List<Row> read(String list) {
-        return ListFile.read(list.getBytes(UTF_8));
+        return read(list.getBytes(UTF_8));
+    }
+
+    private static List<Row> read(byte[] file) {
+        return ListFile.rows(
+                Sheets.read(file),
+                table -> ColumnMapping.read(ListFile.LAYOUT, table, ColumnChoice.NONE));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.Buyers;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -29,7 +30,9 @@ class SuggestionTest {
 
     private static List<Buyers.Buyer> spent(long... amounts) {
         return Arrays.stream(amounts)
-                .mapToObj(amount -> new Buyers.Buyer(new CustomerId(UUID.randomUUID()), amount))
+                .mapToObj(amount ->
+                        new Buyers.Buyer(
+                                new CustomerId(UUID.randomUUID()), amount, 1, Instant.EPOCH))
                 .toList();
     }
 }

@@ -22,9 +22,12 @@ import com.winemall.contracts.order.QueueEvent.AllocationOffered;
 import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
 import com.winemall.contracts.order.QueueEvent.WishNotGranted;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.sales.core.LogEntry.Action;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -48,7 +51,20 @@ class ListRulesTest {
         assertThat(early.<Placing>changeShare(KIM, it -> it.take(1, null)))
                 .isEqualTo(new Placing.Refused(new Refusal.NotOpen(NOON)));
         assertThat(early.whenDue().notices)
-                .containsExactly(new AllocationOffered(ID, KIM, 1, "Noon", 2, PRICE, END, NOON));
+                .containsExactly(
+                        new AllocationOffered(
+                                ID,
+                                KIM,
+                                1,
+                                "Noon",
+                                2,
+                                PRICE,
+                                END,
+                                NOON,
+                                StoredSale.TITLE,
+                                null,
+                                StoredSale.WINE,
+                                null));
         assertThat(early.ended().returned(5).log)
                 .extracting(LogEntry::action, LogEntry::quantity)
                 .containsExactly(
@@ -57,6 +73,29 @@ class ListRulesTest {
                         tuple(Action.OPENED, 2),
                         tuple(Action.ENDED, 5),
                         tuple(Action.RETURNED, 5));
+    }
+
+    @Test
+    void the_offer_of_cases_says_how_many_bottles_a_case_has() {
+        var cases = planned(ALLOCATION).earmarked(5).allotted();
+        cases.packSize = 6;
+        cases.list(Map.of(KIM, 2));
+
+        assertThat(cases.whenDue().notices)
+                .containsExactly(
+                        new AllocationOffered(
+                                ID,
+                                KIM,
+                                1,
+                                "Noon",
+                                2,
+                                PRICE,
+                                END,
+                                NOON,
+                                StoredSale.TITLE,
+                                6,
+                                StoredSale.WINE,
+                                null));
     }
 
     @Test
@@ -213,6 +252,16 @@ class ListRulesTest {
     }
 
     @Test
+    void the_rest_that_is_kept_for_staff_can_be_written_off() {
+        stored.then(it -> it.choose(FOR_STAFF)).ended().then(it -> it.writeOff(4, "Dropped"));
+
+        assertThat(stored.<Placing>change(it -> it.list().give(KIM, 2, STAFF)))
+                .isEqualTo(new Placing.Refused(new Refusal.TooFewUnits(2, 1)));
+        assertThat(stored.then(it -> it.writeOff(1, "Dropped")).sale.status())
+                .isEqualTo(SaleStatus.RETURNING);
+    }
+
+    @Test
     void units_that_were_asked_for_before_the_end_go_to_the_wishes() {
         stored.list(Map.of(KIM, 1));
         wish(KIM, 9);
@@ -235,7 +284,7 @@ class ListRulesTest {
         wish(LEE, 1);
 
         assertThat(stored.ended().notices.getLast())
-                .isEqualTo(new WishNotGranted(ID, LEE, 3, "Noon", NOON));
+                .isEqualTo(new WishNotGranted(ID, LEE, 3, "Noon", NOON, StoredSale.TITLE));
     }
 
     @Test
@@ -254,6 +303,59 @@ class ListRulesTest {
         assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
         assertThat(stored.orders).hasSize(1);
         assertThat(stored.notices).doesNotHaveAnyElementsOfTypes(WishNotGranted.class);
+    }
+
+    @Test
+    void a_holiday_moves_the_end_once_and_customers_who_have_not_decided_are_told() {
+        stored.list(Map.of(KIM, 2, LEE, 2));
+        take(LEE, 2);
+        stored.notices.clear();
+        var closed = NOON.plusSeconds(600);
+        stored.closedDays =
+                new ClosedDays(
+                        List.of(new ClosedDays.Period(closed, closed.plus(Duration.ofDays(5)))));
+
+        stored.at(closed).then(LockedSale::skipClosedDays).then(LockedSale::skipClosedDays);
+
+        var end = END.plus(Duration.ofDays(5));
+        assertThat(stored.sale.plan().endsAt()).isEqualTo(end);
+        assertThat(stored.notices)
+                .containsExactly(
+                        new AllocationOffered(
+                                ID,
+                                KIM,
+                                3,
+                                "Noon",
+                                2,
+                                PRICE,
+                                end,
+                                closed,
+                                StoredSale.TITLE,
+                                null,
+                                StoredSale.WINE,
+                                null));
+    }
+
+    @Test
+    void a_share_does_not_lapse_during_a_holiday_even_if_the_end_was_not_moved_before() {
+        stored.list(Map.of(KIM, 2));
+        var opens = NOON.plus(Duration.ofDays(5));
+        stored.closedDays = new ClosedDays(List.of(new ClosedDays.Period(NOON, opens)));
+
+        stored.at(END).tick().at(opens);
+
+        assertThat(take(KIM, 2)).isInstanceOf(Placing.Placed.class);
+    }
+
+    @Test
+    void units_that_an_ended_order_has_written_off_are_not_offered_again() {
+        stored.list(Map.of(KIM, 3));
+        take(KIM, 1);
+
+        stored.states.put(stored.orders.getFirst().id(), Draw.State.WRITTEN_OFF);
+
+        assertThat(take(KIM, 3)).isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(2)));
+        assertThat(stored.ended().sale.status()).isEqualTo(SaleStatus.RETURNING);
     }
 
     @Test

@@ -18,7 +18,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
@@ -111,7 +113,7 @@ class LockedSaleTest {
     @EnumSource
     void a_sale_that_is_closed_during_its_request_returns_the_units(SaleKind kind) {
         var stored = planned(kind).at(NOON).tick();
-        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE);
+        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null);
 
         stored.then(LockedSale::close);
 
@@ -135,9 +137,59 @@ class LockedSaleTest {
         assertThat(stored.allotted().sale.plan().quantity()).isEqualTo(8);
         assertThat(stored.sale.awaitsUnits()).isFalse();
         assertThat(
-                        stored.<Boolean>change(
-                                it -> it.apply(new StockAllotted(asked.commandId(), ID, 8, PRICE))))
+                        stored.<Boolean>change(it ->
+                                it.apply(new StockAllotted(asked.commandId(), ID, 8, PRICE, null))))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_open_sale_shrinks_at_once_to_what_is_promised_and_no_further(SaleKind kind) {
+        var stored = open(kind).promising(3);
+
+        assertThat(stored.<Optional<Refusal>>change(it -> it.replan(plan(2))))
+                .contains(new Refusal.LessThanPromised(3));
+        assertThat(stored.<Optional<Refusal>>change(it -> it.writeOff(3, "Dropped")))
+                .contains(new Refusal.LessThanPromised(3));
+        assertThat(stored.sale.plan().quantity()).isEqualTo(5);
+        stored.then(it -> it.replan(plan(4))).then(it -> it.writeOff(1, "Dropped"));
+
+        assertThat(stored.sale.plan().quantity()).isEqualTo(3);
+        assertThat(stored.commands.getLast())
+                .isEqualTo(
+                        new ReduceAllotment(
+                                new CommandId(ID + "/reduction/2"), ID, 1, 1, "Dropped"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_reduction_is_repeated_until_all_of_it_is_confirmed(SaleKind kind) {
+        var stored = open(kind).then(it -> it.writeOff(2, "Dropped"));
+        var asked = stored.last(ReduceAllotment.class);
+
+        assertThat(
+                        stored.<Boolean>change(
+                                it -> it.apply(new AllotmentReduced(asked.commandId(), ID, 1))))
+                .isFalse();
+        assertThat(stored.whenDue().commands).endsWith(asked, asked);
+        assertThat(stored.reduced().sale.awaitsUnits()).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_repeated_answer_does_not_undo_a_reduction_and_the_sale_can_grow_again(SaleKind kind) {
+        var stored = open(kind);
+        var repeated =
+                new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null);
+        stored.then(it -> it.writeOff(2, "Dropped"));
+
+        assertThat(stored.<Boolean>change(it -> it.apply(repeated))).isFalse();
+        assertThat(stored.then(it -> it.replan(plan(4))).allotted().sale.plan().quantity())
+                .isEqualTo(4);
+        assertThat(stored.last(AllotStock.class).quantity())
+                .as("with the broken units")
+                .isEqualTo(6);
+        assertThat(stored.ended().last(ReturnAllotment.class).writtenOff()).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -155,7 +207,9 @@ class LockedSaleTest {
     @ParameterizedTest
     @EnumSource
     void a_refused_change_has_no_effect(SaleKind kind) {
-        assertRefused(open(kind), it -> it.replan(plan(4)));
+        assertRefused(open(kind).then(it -> it.replan(plan(8))), it -> it.replan(plan(4)));
+        assertRefused(planned(kind), it -> it.writeOff(1, "Dropped"));
+        assertRefused(open(kind).ended(), it -> it.writeOff(1, "Dropped"));
         assertRefused(open(kind), it -> it.replan(plan(5).pricedAt(1)));
         assertRefused(open(kind), it -> it.replan(plan(5).between(NOON.minusSeconds(1), END)));
         assertRefused(open(kind).at(END), it -> it.replan(plan(5)));

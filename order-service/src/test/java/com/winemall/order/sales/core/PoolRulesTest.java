@@ -55,7 +55,8 @@ class PoolRulesTest {
                         null,
                         List.of(),
                         null,
-                        safeguards);
+                        safeguards,
+                        null);
         var stored = planned(RELEASE).then(it -> it.replan(wide)).earmarked(5);
 
         assertThat(stored.sale.dueAt()).isEqualTo(NOON.minusSeconds(65));
@@ -111,7 +112,7 @@ class PoolRulesTest {
     @Test
     void a_closed_release_waits_for_its_admissions_and_then_for_undecided_orders() {
         var stored = open(RELEASE).then(it -> it.replan(plan(8))).then(LockedSale::close);
-        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 8, PRICE);
+        var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 8, PRICE, null);
         stored.hasUndecidedOrders = true;
 
         assertThat(stored.pool).endsWith("closed");

@@ -2,18 +2,22 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
 import java.time.Duration;
@@ -46,6 +50,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     static final ProductId WINE = new ProductId(new UUID(2, 1));
     static final CustomerId KIM = new CustomerId(new UUID(3, 1));
     static final CustomerId LEE = new CustomerId(new UUID(3, 2));
+    static final LocalizedText TITLE = new LocalizedText("가야 바르바레스코 2019", "Gaja Barbaresco 2019");
     static final String STAFF = "merchant";
 
     private static final Duration A_WHILE = Duration.ofSeconds(5);
@@ -57,10 +62,11 @@ final class StoredSale implements SaleRecords, ReleasePools {
                     Duration.ofSeconds(8),
                     Duration.ofSeconds(1));
     private static final OrderTimes ORDER_TIMES =
-            new OrderTimes(A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE, A_WHILE);
+            new OrderTimes(A_WHILE, A_WHILE, A_WHILE, A_WHILE);
 
     Sale sale;
     Instant now = NOON.minus(Duration.ofDays(1));
+    int packSize = 1;
 
     final List<AllotmentCommand> commands = new ArrayList<>();
     final List<QueueEvent> notices = new ArrayList<>();
@@ -79,7 +85,9 @@ final class StoredSale implements SaleRecords, ReleasePools {
     SaleStatus transferTarget = SaleStatus.OPEN;
     UnitsLeft unitsLeft = new UnitsLeft(0, false);
     int unitsAllowed = Integer.MAX_VALUE;
+    ClosedDays closedDays = ClosedDays.NONE;
     int openOrders;
+    int takenFromPool;
     boolean isTransferTarget;
     boolean hasUndecidedOrders;
     boolean isPoolClosed;
@@ -113,7 +121,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
                 null,
                 List.of(tiers),
                 null,
-                Safeguards.NONE);
+                Safeguards.NONE,
+                null);
     }
 
     StoredSale at(Instant time) {
@@ -142,12 +151,28 @@ final class StoredSale implements SaleRecords, ReleasePools {
 
     StoredSale allotted() {
         var asked = last(AllotStock.class);
-        return answer(new StockAllotted(asked.commandId(), ID, asked.quantity(), PRICE));
+        return answer(new StockAllotted(asked.commandId(), ID, asked.quantity(), PRICE, TITLE));
     }
 
     StoredSale rejected(int available) {
         var asked = last(AllotStock.class);
         return answer(new AllotmentRejected(asked.commandId(), ID, asked.quantity(), available));
+    }
+
+    StoredSale reduced() {
+        var asked = last(ReduceAllotment.class);
+        return answer(
+                new AllotmentReduced(
+                        asked.commandId(), ID, asked.givenBack() + asked.writtenOff()));
+    }
+
+    /// Promises units to a customer: as an admission, or as a share.
+    StoredSale promising(int units) {
+        takenFromPool = units;
+        if (!sale.isRelease()) {
+            list(Map.of(KIM, units));
+        }
+        return this;
     }
 
     StoredSale returned(int units) {
@@ -213,7 +238,9 @@ final class StoredSale implements SaleRecords, ReleasePools {
                                 .collect(
                                         Collectors.toMap(
                                                 Order::id,
-                                                it -> Math.min(it.units(), unitsAllowed))));
+                                                it -> Math.min(it.units(), unitsAllowed))),
+                _ -> packSize,
+                closedDays);
     }
 
     private void store(SaleEffects effects) {
@@ -319,6 +346,18 @@ final class StoredSale implements SaleRecords, ReleasePools {
     @Override
     public void grow(EventId release, int moreUnits) {
         pool.add("grown by " + moreUnits);
+    }
+
+    @Override
+    public boolean shrink(EventId release, int fewerUnits) {
+        return !isPoolClosed
+                && sale.plan().quantity() - fewerUnits >= takenFromPool
+                && pool.add("shrunk by " + fewerUnits);
+    }
+
+    @Override
+    public int taken(EventId release) {
+        return takenFromPool;
     }
 
     @Override

@@ -198,6 +198,11 @@ class OneSaleMigrationIT {
         }
 
         @Override
+        public List<Buyer> among(Collection<CustomerId> customers) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Buyer> bySpending(Instant since, int max) {
             throw new UnsupportedOperationException();
         }

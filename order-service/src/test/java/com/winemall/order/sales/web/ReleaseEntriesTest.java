@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.BatchedEntry;
+import com.winemall.settings.AdultsOnly;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.AccountPeriod;
-import com.winemall.tokens.AdultsOnly;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
 import java.util.Set;
@@ -20,7 +20,8 @@ class ReleaseEntriesTest {
 
     /// Neither refusal needs anything but the caller.
     private final ReleaseEntries entries =
-            new ReleaseEntries(null, null, null, null, new AgeCheck(AdultsOnly.ORDER));
+            new ReleaseEntries(
+                    null, null, null, null, null, null, new AgeCheck(() -> AdultsOnly.ORDER));
 
     @ParameterizedTest
     @CsvSource({"false, true, ADULT_CHECK_REQUIRED", "true, false, EMAIL_NOT_CONFIRMED"})
@@ -36,7 +37,8 @@ class ReleaseEntriesTest {
                         Grade.STANDARD,
                         AccountPeriod.UNLIMITED,
                         null,
-                        null);
+                        null,
+                        Set.of());
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() ->

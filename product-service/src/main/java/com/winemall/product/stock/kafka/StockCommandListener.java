@@ -3,10 +3,12 @@ package com.winemall.product.stock.kafka;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductCommand;
+import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
+import com.winemall.starter.rewind.Rewinds;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -15,9 +17,11 @@ import org.springframework.stereotype.Component;
 class StockCommandListener implements PollListener<ProductCommand> {
 
     private final StockCommandHandler handler;
+    private final Rewinds rewinds;
 
-    StockCommandListener(StockCommandHandler handler) {
+    StockCommandListener(StockCommandHandler handler, Rewinds rewinds) {
         this.handler = handler;
+        this.rewinds = rewinds;
     }
 
     @Override
@@ -30,8 +34,20 @@ class StockCommandListener implements PollListener<ProductCommand> {
         return "stock";
     }
 
+    /// After a rewind the free units may have been sold already, so reservations get no answer.
+    /// Their sagas repeat them, and end as OVERDUE unless the rewind is resolved in time. All other
+    /// commands are handled, because cancellations and repairs need them.
     @Override
     public List<Outgoing> onPoll(List<Received<ProductCommand>> poll) {
+        return answer(
+                rewinds.checkInTransaction()
+                        ? poll.stream()
+                                .filter(it -> !(it.message() instanceof ReserveStock))
+                                .toList()
+                        : poll);
+    }
+
+    private List<Outgoing> answer(List<Received<ProductCommand>> poll) {
         var answers = handler.handle(poll.stream().map(Received::message).toList());
         List<Outgoing> traced = new ArrayList<>(poll.size());
         for (int i = 0; i < poll.size(); i++) {

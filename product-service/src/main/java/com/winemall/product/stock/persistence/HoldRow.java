@@ -6,6 +6,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.Hold;
@@ -15,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A hold as a row of `stock_hold`, with one column for each value that any state has.
@@ -35,7 +37,7 @@ record HoldRow(
             """
             order_id, product_id, customer_id, event_id, command_id, quantity, state, name,
             unit_price, expires_at, line_seq, announced_position, wait_until, hold_when_served,
-            reason, available, given_back, written_off
+            reason, available, given_back, written_off, name_ko
             """;
 
     static HoldRow of(Hold hold) {
@@ -65,9 +67,14 @@ record HoldRow(
         };
     }
 
+    @Nullable String title(Function<LocalizedText, String> language) {
+        return hold.title() == null ? null : language.apply(hold.title());
+    }
+
     static Hold read(ResultSet row, int number) throws SQLException {
         var customer = row.getObject("customer_id", UUID.class);
         var event = row.getObject("event_id", UUID.class);
+        var name = row.getString("name");
         return new Hold(
                 new OrderId(row.getObject("order_id", UUID.class)),
                 new ProductId(row.getObject("product_id", UUID.class)),
@@ -75,7 +82,7 @@ record HoldRow(
                 customer == null ? null : new CustomerId(customer),
                 event == null ? null : new EventId(event),
                 row.getInt("quantity"),
-                row.getString("name"),
+                name == null ? null : LocalizedText.of(name, row.getString("name_ko")),
                 row.getLong("unit_price"),
                 row.getObject("line_seq") != null,
                 state(row));

@@ -1,6 +1,7 @@
 package com.winemall.product.stock.persistence;
 
 import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CommandId;
@@ -25,7 +26,7 @@ import org.springframework.stereotype.Repository;
 class JdbcAllotments {
 
     private static final String COLUMNS =
-            "event_id, command_id, state, product_id, quantity, price, rest, available";
+            "event_id, command_id, state, product_id, quantity, price, rest, available, given_back, written_off";
 
     private final JdbcClient jdbc;
 
@@ -56,16 +57,19 @@ class JdbcAllotments {
                         """
                         insert into stock_allotment (
                             event_id, command_id, state, product_id, quantity, price, rest,
-                            available, created_at, updated_at)
+                            available, given_back, written_off, created_at, updated_at)
                         select *, :now, :now
                         from unnest(
                             :events::uuid[], :commands::text[], :states::text[],
                             :products::uuid[], :quantities::integer[], :prices::bigint[],
-                            :rests::integer[], :availables::integer[])
+                            :rests::integer[], :availables::integer[],
+                            :givenBacks::integer[], :writtenOffs::integer[])
                         on conflict (event_id, command_id) do update
                         set state = excluded.state,
                             quantity = excluded.quantity,
                             rest = excluded.rest,
+                            given_back = excluded.given_back,
+                            written_off = excluded.written_off,
                             updated_at = excluded.updated_at
                         """)
                 .param("now", utc(now))
@@ -77,6 +81,8 @@ class JdbcAllotments {
                 .param("prices", texts(rows, AllotmentRow::price))
                 .param("rests", texts(rows, AllotmentRow::rest))
                 .param("availables", texts(rows, AllotmentRow::available))
+                .param("givenBacks", ints(rows, AllotmentRow::givenBack))
+                .param("writtenOffs", ints(rows, AllotmentRow::writtenOff))
                 .update();
     }
 
@@ -102,7 +108,9 @@ class JdbcAllotments {
         return new Units(
                 new ProductId(row.getObject("product_id", UUID.class)),
                 row.getInt("quantity"),
-                row.getLong("price"));
+                row.getLong("price"),
+                row.getInt("given_back"),
+                row.getInt("written_off"));
     }
 
     /// One column for each value that any state has.
@@ -113,7 +121,9 @@ class JdbcAllotments {
             @Nullable Integer quantity,
             @Nullable Long price,
             @Nullable Integer rest,
-            @Nullable Integer available) {
+            @Nullable Integer available,
+            int givenBack,
+            int writtenOff) {
 
         static AllotmentRow of(Allotment allotment) {
             return switch (allotment.state()) {
@@ -122,9 +132,9 @@ class JdbcAllotments {
                         ofUnits(allotment, "RETURNED", units, rest);
                 case State.Refused(var requested, var available) ->
                         new AllotmentRow(
-                                allotment, "REFUSED", null, requested, null, null, available);
+                                allotment, "REFUSED", null, requested, null, null, available, 0, 0);
                 case State.Forgone _ ->
-                        new AllotmentRow(allotment, "FORGONE", null, null, null, null, null);
+                        new AllotmentRow(allotment, "FORGONE", null, null, null, null, null, 0, 0);
             };
         }
 
@@ -137,7 +147,9 @@ class JdbcAllotments {
                     units.quantity(),
                     units.price(),
                     rest,
-                    null);
+                    null,
+                    units.givenBack(),
+                    units.writtenOff());
         }
     }
 }

@@ -71,4 +71,11 @@ class JdbcOpenOrders implements OpenOrders {
                 .param("sents", booleans(progress, Progress::sent))
                 .update();
     }
+
+    @Override
+    public void replace(Progress progress) {
+        jdbc.sql("update stock_hold set sent = ?, order_version = ? where order_id = ?")
+                .params(progress.sent(), progress.version(), progress.orderId().value())
+                .update();
+    }
 }

@@ -6,6 +6,7 @@ import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.Hold;
@@ -66,7 +67,8 @@ class JdbcStocks implements Stocks {
     private List<Stock> lockStocks(Set<ProductId> products, Set<EventId> events) {
         return jdbc.sql(
                         """
-                        select s.product_id, p.title as name, p.price, s.on_hand, s.held, s.waiting,
+                        select s.product_id, p.title, p.title_ko, p.pack_size, p.price,
+                               s.on_hand, s.held, s.waiting,
                                s.open_units, s.for_sale, s.line_seq, s.version, p.reorder_quantity,
                                coalesce(p.reorder_point, -1) as reorder_point
                         from stock s
@@ -266,18 +268,19 @@ class JdbcStocks implements Stocks {
     private static Stock stock(ResultSet row, int number) throws SQLException {
         var reorderQuantity = row.getObject("reorder_quantity", Integer.class);
         return new Stock(
-                new ProductId(row.getObject("product_id", UUID.class)),
-                row.getString("name"),
-                row.getLong("price"),
-                row.getInt("on_hand"),
-                row.getInt("held"),
-                row.getInt("waiting"),
-                row.getInt("open_units"),
-                row.getBoolean("for_sale"),
-                row.getLong("line_seq"),
-                row.getLong("version"),
-                reorderQuantity == null
-                        ? null
-                        : new Reorder(row.getInt("reorder_point"), reorderQuantity));
+                        new ProductId(row.getObject("product_id", UUID.class)),
+                        new LocalizedText(row.getString("title_ko"), row.getString("title")),
+                        row.getLong("price"),
+                        row.getInt("on_hand"),
+                        row.getInt("held"),
+                        row.getInt("waiting"),
+                        row.getInt("open_units"),
+                        row.getBoolean("for_sale"),
+                        row.getLong("line_seq"),
+                        row.getLong("version"),
+                        reorderQuantity == null
+                                ? null
+                                : new Reorder(row.getInt("reorder_point"), reorderQuantity))
+                .inPacksOf(row.getInt("pack_size"));
     }
 }

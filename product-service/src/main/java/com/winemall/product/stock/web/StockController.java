@@ -14,6 +14,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -130,7 +131,7 @@ class StockController {
         var orders = openOrders.unpaid(productId);
         throw new ProblemException(
                 ProductProblem.STOCK_HELD,
-                "Of %d bottles on hand %d are held for orders and sale events"
+                "Of %d bottles on hand %d are held for orders and sale events. Write off those of a sale at /api/events/{id}/write-offs"
                         .formatted(stock.onHand(), stock.held()),
                 Map.of("onHand", stock.onHand(), "held", stock.held(), "orders", orders));
     }
@@ -141,12 +142,14 @@ class StockController {
     record Receipt(
             @NotNull @Min(1) @Max(1_000_000) Integer quantity,
             @NotBlank @Size(max = 100) String reference,
-            @Nullable UUID eventId) {}
+            @Nullable UUID eventId)
+            implements StrictBody {}
 
     /// @param quantity negative to write bottles off
     record Correction(
             @NotNull @Min(-1_000_000) @Max(1_000_000) Integer quantity,
-            @NotBlank @Size(max = 500) String reason) {}
+            @NotBlank @Size(max = 500) String reason)
+            implements StrictBody {}
 
     /// [Paging] for the ledger, whose rows have numbers as ids.
     ///

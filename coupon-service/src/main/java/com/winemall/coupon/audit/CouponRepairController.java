@@ -1,0 +1,98 @@
+package com.winemall.coupon.audit;
+
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CustomerId;
+import com.winemall.coupon.code.Code;
+import com.winemall.starter.audit.OrderTrace;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// This service's part in the repair of an order, which order-orchestrator leads (ADR 69). The
+/// gateway has no route to it.
+@RestController
+class CouponRepairController {
+
+    private final JdbcClient jdbc;
+    private final TransactionOperations transaction;
+
+    CouponRepairController(JdbcClient jdbc, TransactionOperations transaction) {
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+    }
+
+    @GetMapping("/repairs/redemptions/{id}")
+    OrderTrace trace(@PathVariable UUID id) {
+        return jdbc.sql(
+                        """
+                        select coupon.customer_id, redemption.coupon_code
+                        from redemption join coupon on coupon.code = redemption.coupon_code
+                        where redemption.order_id = :id and redemption.state = 'REDEEMED'
+                        """)
+                .param("id", id)
+                .query((row, _) ->
+                        new OrderTrace(
+                                new CustomerId(row.getObject("customer_id", UUID.class)),
+                                List.of(),
+                                row.getString("coupon_code")))
+                .optional()
+                .orElse(OrderTrace.NONE);
+    }
+
+    /// Stores a redemption that was lost. The coupon need not be valid any more.
+    ///
+    /// @param preview whether to store nothing
+    /// @return false if the order has a redemption, or the coupon is unknown or used by another
+    ///   order
+    @PostMapping("/repairs/redemptions/{id}")
+    boolean redeem(
+            @PathVariable UUID id,
+            @RequestBody LostRedemption body,
+            @RequestParam boolean preview) {
+        return transaction.execute(_ -> redeemLocked(id, body, preview));
+    }
+
+    private boolean redeemLocked(UUID id, LostRedemption body, boolean preview) {
+        var code = Code.of(body.couponCode()).map(Code::symbols).orElse("");
+        // Commands lock the coupon, too, before they read its redemptions.
+        boolean isAssigned =
+                jdbc.sql(
+                                "select true from coupon where code = :code and state = 'ASSIGNED' for update")
+                        .param("code", code)
+                        .query(Boolean.class)
+                        .optional()
+                        .isPresent();
+        boolean isTaken =
+                jdbc.sql(
+                                """
+                                select exists (select from redemption
+                                               where order_id = :id or coupon_code = :code and state = 'REDEEMED')
+                                """)
+                        .param("id", id)
+                        .param("code", code)
+                        .query(Boolean.class)
+                        .single();
+        if (isAssigned && !isTaken && !preview) {
+            jdbc.sql(
+                            """
+                            insert into redemption (order_id, coupon_code, state, discount, redeemed_at, updated_at)
+                            values (:id, :code, 'REDEEMED', :discount, now(), now())
+                            """)
+                    .param("id", id)
+                    .param("code", code)
+                    .param("discount", body.discount())
+                    .update();
+        }
+        return isAssigned && !isTaken;
+    }
+
+    /// @param discount in minor units
+    record LostRedemption(CouponCode couponCode, long discount) {}
+}

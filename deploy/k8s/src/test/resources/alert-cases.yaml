@@ -1,0 +1,664 @@
+# Cases for `promtool test rules`, which AlertRulesTest runs. Each rule of deploy/monitoring/alerts.yaml and of the production
+# overlay's platform-alerts.yaml needs a moment at which it fires, and one at which it does not. Rules are evaluated every minute.
+#
+# "1x5" is the value 1 six times, and "0+2x3" is 0 2 4 6.
+tests:
+  - name: "DeadLettersWaiting: a letter that waits for a minute is counted once, however many instances report it"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_dead_letters{service="order-service",topic="order.outcomes",consumer="orders",instance="a"}', values: 0 3x5}
+      - {series: 'winemall_dead_letters{service="order-service",topic="order.outcomes",consumer="orders",instance="b"}', values: 0 3x5}
+    alert_rule_test:
+      - {alertname: DeadLettersWaiting, eval_time: 1m}
+      - alertname: DeadLettersWaiting
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: order-service, topic: order.outcomes, consumer: orders}
+            exp_annotations: {summary: "3 dead letters of order.outcomes are waiting in order-service (orders)"}
+
+  - name: "DeadLettersUncounted: the last service stops reporting"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_dead_letters', values: 0 0 stale}
+    alert_rule_test:
+      - {alertname: DeadLettersUncounted, eval_time: 6m}
+      - alertname: DeadLettersUncounted
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "No service reports its number of dead letters"}
+
+  - name: "AuditInvariantBroken: a rule that is broken for one run does not page, and one that stays broken does"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_audit_holds{name="stock adds up"}', values: 1 0 1 0x5}
+    alert_rule_test:
+      - {alertname: AuditInvariantBroken, eval_time: 2m}
+      - alertname: AuditInvariantBroken
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: page, name: stock adds up}
+            exp_annotations: {summary: "Invariant broken: stock adds up"}
+
+  - name: "AuditStale: three audits are missed"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_audit_age_seconds', values: 2700 2760}
+    alert_rule_test:
+      - {alertname: AuditStale, eval_time: 0m}
+      - alertname: AuditStale
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "The last audit was 46m 0s ago"}
+
+  - name: "AuditMissing: no audit has run for half an hour"
+    interval: 1m
+    input_series: []
+    alert_rule_test:
+      - {alertname: AuditMissing, eval_time: 29m}
+      - alertname: AuditMissing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "There is no audit result"}
+
+  - name: "MailComplaints: bounces are no complaints"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_mail_feedback_total{kind="BOUNCE"}', values: 0+1x5}
+      - {series: 'winemall_mail_feedback_total{kind="COMPLAINT"}', values: 0 0 0 1 1}
+    alert_rule_test:
+      - {alertname: MailComplaints, eval_time: 2m}
+      - alertname: MailComplaints
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "Recipients reported mails as spam; too many complaints suspend the SES account"}
+
+  - name: "PoolDrift: a drift stays"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_pool_drift{service="order-service"}', values: 0 2x3}
+    alert_rule_test:
+      - {alertname: PoolDrift, eval_time: 1m}
+      - alertname: PoolDrift
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page, service: order-service}
+            exp_annotations: {summary: "Redis and PostgreSQL differ by 2 units in a pool of order-service; the pool is paused"}
+
+  - name: "DatabaseRewound: one instance has noticed it, and the alert lasts until it is resolved"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_database_rewound{service="product-service",instance="a"}', values: 0 1x90 0}
+      - {series: 'winemall_database_rewound{service="product-service",instance="b"}', values: 0x92}
+    alert_rule_test:
+      - {alertname: DatabaseRewound, eval_time: 92m}
+      - alertname: DatabaseRewound
+        eval_time: 91m
+        exp_alerts:
+          - exp_labels: {severity: page, service: product-service}
+            exp_annotations: {summary: "The database of product-service has lost transactions that it had confirmed"}
+
+  - name: "ClocksDiffer: Redis is three minutes behind, and PostgreSQL within the limit"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_clock_offset_seconds{service="order-service",instance="a",server="Redis"}', values: 0 -180 -180 -180}
+      - {series: 'winemall_clock_offset_seconds{service="order-service",instance="a",server="PostgreSQL"}', values: 2x3}
+    alert_rule_test:
+      - {alertname: ClocksDiffer, eval_time: 1m}
+      - alertname: ClocksDiffer
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page, service: order-service, instance: a, server: Redis}
+            exp_annotations: {summary: "The clocks of Redis and order-service a differ by 3m 0s"}
+
+  - name: "ServiceDown: a new instance that is still starting is ignored, and one that has answered before is not"
+    interval: 1m
+    input_series:
+      - {series: 'up{job="winemall/gateway",instance="old"}', values: 1x3 0x3}
+      - {series: 'up{job="winemall/gateway",instance="well"}', values: 1x7}
+      - {series: 'up{job="winemall/gateway",instance="new"}', values: 0x7}
+    alert_rule_test:
+      - {alertname: ServiceDown, eval_time: 3m}
+      - alertname: ServiceDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: page, job: winemall/gateway, instance: old}
+            exp_annotations: {summary: "winemall/gateway old does not respond"}
+
+  - name: "ServiceGone: one service loses its last instance"
+    interval: 1m
+    input_series:
+      - {series: 'up{job="winemall/gateway"}', values: 1x5}
+      - {series: 'up{job="winemall/user-service"}', values: 1x5}
+      - {series: 'up{job="winemall/product-service"}', values: 1x5}
+      - {series: 'up{job="winemall/order-service"}', values: 1x5}
+      - {series: 'up{job="winemall/order-orchestrator"}', values: 1x5}
+      - {series: 'up{job="winemall/notification-service"}', values: 1x5}
+      - {series: 'up{job="winemall/coupon-service"}', values: 1 stale}
+    alert_rule_test:
+      - {alertname: ServiceGone, eval_time: 2m}
+      - alertname: ServiceGone
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: page, job: winemall/coupon-service}
+            exp_annotations: {summary: "Prometheus finds no instance of winemall/coupon-service"}
+
+  - name: "GatewayCircuitBreakerOpen: a breaker opens again and again; that of Redis has an alert of its own"
+    interval: 10s
+    input_series:
+      - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="order-service"}', values: 0 0 0 1 0 1 0 1 0 1 0 1 0}
+      - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="redis"}', values: 1x12}
+    alert_rule_test:
+      - {alertname: GatewayCircuitBreakerOpen, eval_time: 1m}
+      - alertname: GatewayCircuitBreakerOpen
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page, name: order-service}
+            exp_annotations: {summary: "order-service does not respond to the gateway"}
+
+  - name: "GatewayErrors: a tenth of the requests fails"
+    interval: 30s
+    input_series:
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="200"}', values: 0+90x20}
+      - {series: 'http_server_requests_seconds_count{service="gateway",status="503"}', values: 0+10x20}
+    alert_rule_test:
+      - {alertname: GatewayErrors, eval_time: 2m}
+      - alertname: GatewayErrors
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "10% of all requests to the gateway get a 5xx response"}
+
+  - name: "DatabaseConnectionsShort: threads keep waiting"
+    interval: 1m
+    input_series:
+      - {series: 'hikaricp_connections_pending{service="order-service",instance="a"}', values: 0 4x3}
+    alert_rule_test:
+      - {alertname: DatabaseConnectionsShort, eval_time: 1m}
+      - alertname: DatabaseConnectionsShort
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: order-service, instance: a}
+            exp_annotations: {summary: "4 threads of order-service wait for a database connection"}
+
+  - name: "LimitsWithoutRedis: requests are limited locally"
+    interval: 15s
+    input_series:
+      - {series: 'winemall_limits_local_total', values: 0x4 0+5x20}
+    alert_rule_test:
+      - {alertname: LimitsWithoutRedis, eval_time: 1m}
+      - alertname: LimitsWithoutRedis
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Each gateway applies the rate limits by itself: Redis does not respond"}
+
+  - name: "PageLoadsShed: shed polls are normal, and shed page loads are not"
+    interval: 15s
+    input_series:
+      - {series: 'winemall_requests_shed_total{priority="POLLING"}', values: 0+50x40}
+      - {series: 'winemall_requests_shed_total{priority="BROWSING"}', values: 0x16 0+5x24}
+    alert_rule_test:
+      - {alertname: PageLoadsShed, eval_time: 4m}
+      - alertname: PageLoadsShed
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The gateway is overloaded, and asks visitors to come back in a few seconds"}
+
+  - name: "LiveFeedLost: one of two gateways has no feed"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_live_feed_connected{instance="a"}', values: 1x5}
+      - {series: 'winemall_live_feed_connected{instance="b"}', values: 1 0x4}
+    alert_rule_test:
+      - {alertname: LiveFeedLost, eval_time: 2m}
+      - alertname: LiveFeedLost
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "A gateway gets no changes of orders, so its open pages are not updated"}
+
+  - name: "SagasStuck: paused sagas do not page"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_sagas_stuck{reason="PAUSED"}', values: 1x5}
+      - {series: 'winemall_sagas_stuck{reason="NO_REPLY"}', values: 0 7x4}
+    alert_rule_test:
+      - {alertname: SagasStuck, eval_time: 2m}
+      - alertname: SagasStuck
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: page, reason: NO_REPLY}
+            exp_annotations: {summary: "7 sagas are stuck: NO_REPLY"}
+
+  - name: "SagasPausedForLong: a pause is forgotten"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_sagas_stuck{reason="PAUSED"}', values: 2x20}
+    alert_rule_test:
+      - {alertname: SagasPausedForLong, eval_time: 14m}
+      - alertname: SagasPausedForLong
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "2 sagas are still paused by an operator"}
+
+  - name: "SagaUndecidedForLong: waiting for a payment is not undecided"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_sagas_oldest_age_seconds{state="ORDER_COMPLETED"}', values: 900x2}
+      - {series: 'winemall_sagas_oldest_age_seconds{state="CHECK_STOCK"}', values: 300 360}
+    alert_rule_test:
+      - {alertname: SagaUndecidedForLong, eval_time: 0m}
+      - alertname: SagaUndecidedForLong
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "An order has been undecided for 6m 0s"}
+
+  - name: "SagasUncounted: the orchestrator stops reporting"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_sagas_open', values: 0 stale}
+    alert_rule_test:
+      - {alertname: SagasUncounted, eval_time: 2m}
+      - alertname: SagasUncounted
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The number of open sagas is not reported"}
+
+  - name: "OrdersOverdueOrStockLost: only cancellations that the shop causes count"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_saga_ended_total{reason="PAYMENT_TIMEOUT"}', values: 0+1x30}
+      - {series: 'winemall_saga_ended_total{reason="OVERDUE"}', values: 0x10 0+1x20}
+    alert_rule_test:
+      - {alertname: OrdersOverdueOrStockLost, eval_time: 10m}
+      - alertname: OrdersOverdueOrStockLost
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, reason: OVERDUE}
+            exp_annotations: {summary: "10 orders ended as OVERDUE in ten minutes"}
+
+  - name: "OutboxOld: a message outlasts its lease"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_outbox_oldest_age_seconds{service="order-service"}', values: 15 75}
+    alert_rule_test:
+      - {alertname: OutboxOld, eval_time: 0m}
+      - alertname: OutboxOld
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page, service: order-service}
+            exp_annotations: {summary: "A message of order-service has been in the outbox for 1m 15s"}
+
+  - name: "OutboxParked: messages are parked"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_outbox_parked{service="order-service"}', values: 0 2}
+    alert_rule_test:
+      - {alertname: OutboxParked, eval_time: 0m}
+      - alertname: OutboxParked
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page, service: order-service}
+            exp_annotations: {summary: "2 messages of order-service are parked after too many attempts"}
+
+  - name: "ConsumerBehind: a consumer that catches up is left alone, and one that stands still is not"
+    interval: 30s
+    input_series:
+      - {series: 'kafka_consumer_fetch_manager_records_lag{service="product-service",client_id="stock"}', values: 30000-1000x10 20000x14}
+    alert_rule_test:
+      - {alertname: ConsumerBehind, eval_time: 5m}
+      - alertname: ConsumerBehind
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: product-service, client_id: stock}
+            exp_annotations: {summary: "stock is 20000 records behind and does not catch up"}
+
+  - name: "PollsReplayed: one replay is harmless, and many are not"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_poll_replays_total{service="product-service",consumer="stock"}', values: 0 1x5 1+3x6}
+    alert_rule_test:
+      - {alertname: PollsReplayed, eval_time: 5m}
+      - alertname: PollsReplayed
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: product-service, consumer: stock}
+            exp_annotations: {summary: "Polls of stock (product-service) fail and are replayed record by record"}
+
+  - name: "PaymentsUnanswered: statuses add up, and instances do not"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_payment_unanswered{status="AUTHORIZING",instance="a"}', values: 0 2x3}
+      - {series: 'winemall_payment_unanswered{status="AUTHORIZING",instance="b"}', values: 0 2x3}
+      - {series: 'winemall_payment_unanswered{status="CAPTURING",instance="a"}', values: 0 1x3}
+    alert_rule_test:
+      - {alertname: PaymentsUnanswered, eval_time: 1m}
+      - alertname: PaymentsUnanswered
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "The payment provider has not answered for 3 payments"}
+
+  - name: "PaymentsDoNotMove: a payment stays in its status"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_payment_oldest_age_seconds{status="CAPTURING"}', values: 30 90}
+    alert_rule_test:
+      - {alertname: PaymentsDoNotMove, eval_time: 0m}
+      - alertname: PaymentsDoNotMove
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: page, status: CAPTURING}
+            exp_annotations: {summary: "A payment has been in status CAPTURING for 1m 30s"}
+
+  - name: "PaymentKeyRefused: one refusal is enough"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_payment_key_refused_total', values: 0 0 0 1}
+    alert_rule_test:
+      - {alertname: PaymentKeyRefused, eval_time: 2m}
+      - alertname: PaymentKeyRefused
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "The payment provider refuses our API key"}
+
+  - name: "PaymentProviderSilent: the breaker stays open"
+    interval: 15s
+    input_series:
+      - {series: 'resilience4j_circuitbreaker_state{name="payment-provider",state="open"}', values: 0 1x8}
+    alert_rule_test:
+      - {alertname: PaymentProviderSilent, eval_time: 1m}
+      - alertname: PaymentProviderSilent
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "The payment provider does not respond"}
+
+  - name: "RefundsHang: an accepted refund may take days, and a requested one only minutes"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_payment_refunds_oldest_age_seconds{state="ACCEPTED"}', values: 86400x1}
+      - {series: 'winemall_payment_refunds_oldest_age_seconds{state="REQUESTED"}', values: 300 360}
+    alert_rule_test:
+      - {alertname: RefundsHang, eval_time: 0m}
+      - alertname: RefundsHang
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "A refund has not moved for 6m 0s"}
+
+  - name: "RefundFailed: refunds that are under way have not failed"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_payment_refunds{state="REQUESTED"}', values: 5 5}
+      - {series: 'winemall_payment_refunds{state="FAILED"}', values: 0 2}
+    alert_rule_test:
+      - {alertname: RefundFailed, eval_time: 0m}
+      - alertname: RefundFailed
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "2 refunds have failed, and wait for staff"}
+
+  - name: "PaymentsDiffer: differences stay for hours"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_payment_differences', values: 0 2x180}
+    alert_rule_test:
+      - {alertname: PaymentsDiffer, eval_time: 2m}
+      - alertname: PaymentsDiffer
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "2 payments differ from the provider's ledger"}
+
+  - name: "PaymentDisputed: disputes are opened"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_payment_disputes', values: 0 2}
+    alert_rule_test:
+      - {alertname: PaymentDisputed, eval_time: 0m}
+      - alertname: PaymentDisputed
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "2 payments are disputed"}
+
+  - name: "HoldsOverdue: expired holds stay"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_stock_holds_overdue', values: 0 4x4}
+    alert_rule_test:
+      - {alertname: HoldsOverdue, eval_time: 2m}
+      - alertname: HoldsOverdue
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "4 expired holds are not removed"}
+
+  - name: "FactorySilent: the breaker stays open for ten minutes"
+    interval: 30s
+    input_series:
+      - {series: 'resilience4j_circuitbreaker_state{name="factory",state="open"}', values: 1x24}
+    alert_rule_test:
+      - {alertname: FactorySilent, eval_time: 9m}
+      - alertname: FactorySilent
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The factory does not respond"}
+
+  - name: "MailsOld: a mail keeps waiting"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_mail_oldest_age_seconds{kind="PAID"}', values: 600+60x8}
+    alert_rule_test:
+      - {alertname: MailsOld, eval_time: 5m}
+      - alertname: MailsOld
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: PAID}
+            exp_annotations: {summary: "A mail of kind PAID has been waiting for 16m 0s"}
+
+  - name: "MailsFailed: mails begin to fail"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_mail_failed_total{kind="PAID"}', values: 0x10 0+1x20}
+    alert_rule_test:
+      - {alertname: MailsFailed, eval_time: 10m}
+      - alertname: MailsFailed
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: PAID}
+            exp_annotations: {summary: "10 mails of kind PAID failed in ten minutes"}
+
+  - name: "MailsInDoubt: mails wait for a decision"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_mail_in_doubt', values: 0 2x7}
+    alert_rule_test:
+      - {alertname: MailsInDoubt, eval_time: 5m}
+      - alertname: MailsInDoubt
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "2 mails are IN_DOUBT: an operator has to decide whether to send them again"}
+
+  - name: "EntryResultsDropped: results are dropped"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_event_results_dropped_total', values: 0x5 0+2x10}
+    alert_rule_test:
+      - {alertname: EntryResultsDropped, eval_time: 5m}
+      - alertname: EntryResultsDropped
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "10 entry results were not sent to order.entries"}
+
+  - name: "DatabaseBackupMissing: the last backup failed; a replica reports 0"
+    interval: 1m
+    input_series:
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall",job="orders",pod="orders-1"}', values: 100x70}
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall",job="orders",pod="orders-2"}', values: 0x70}
+      - {series: 'barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp{namespace="winemall",job="orders"}', values: 0x4 300x65}
+    alert_rule_test:
+      - {alertname: DatabaseBackupMissing, eval_time: 64m}
+      - alertname: DatabaseBackupMissing
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: orders}
+            exp_annotations: {summary: "The last backup of the database orders failed, or is more than a day old"}
+
+  - name: "DatabaseBackupMissing: no backup was tried for more than a day"
+    interval: 1m
+    input_series:
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall",job="orders"}', values: -90000x130}
+    alert_rule_test:
+      - {alertname: DatabaseBackupMissing, eval_time: 2h}
+      - alertname: DatabaseBackupMissing
+        eval_time: 2h1m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: orders}
+            exp_annotations: {summary: "The last backup of the database orders failed, or is more than a day old"}
+
+  - name: "DatabaseLogNotArchived: archiving keeps failing"
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_pg_stat_archiver_last_archived_time{namespace="winemall",job="orders"}', values: 100x20}
+      - {series: 'cnpg_pg_stat_archiver_last_failed_time{namespace="winemall",job="orders"}', values: 0 120+60x19}
+    alert_rule_test:
+      - {alertname: DatabaseLogNotArchived, eval_time: 15m}
+      - alertname: DatabaseLogNotArchived
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: orders}
+            exp_annotations: {summary: "The write-ahead log of the database orders is not archived"}
+
+  - name: "DatabaseCopyMissing: one replica is gone; a replica reports 0"
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_pg_replication_streaming_replicas{namespace="winemall",job="orders",pod="orders-1"}', values: 2x10 1x12}
+      - {series: 'cnpg_pg_replication_streaming_replicas{namespace="winemall",job="orders",pod="orders-2"}', values: 0x23}
+    alert_rule_test:
+      - {alertname: DatabaseCopyMissing, eval_time: 20m}
+      - alertname: DatabaseCopyMissing
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: orders}
+            exp_annotations: {summary: "The database orders has 1 of its 2 copies"}
+
+  - name: "DatabaseCopyBehind: a replica stays behind"
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_pg_replication_lag{namespace="winemall",job="orders",pod="orders-2"}', values: 0 120x7}
+    alert_rule_test:
+      - {alertname: DatabaseCopyBehind, eval_time: 5m}
+      - alertname: DatabaseCopyBehind
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: orders, pod: orders-2}
+            exp_annotations: {summary: "orders-2 is 2m 0s behind its primary"}
+
+  - name: "DiskNearlyFull: a tenth of a disk is left"
+    interval: 1m
+    input_series:
+      - {series: 'kubelet_volume_stats_available_bytes{namespace="winemall",persistentvolumeclaim="orders-1"}', values: 20 10x7}
+      - {series: 'kubelet_volume_stats_capacity_bytes{namespace="winemall",persistentvolumeclaim="orders-1"}', values: 100x8}
+    alert_rule_test:
+      - {alertname: DiskNearlyFull, eval_time: 5m}
+      - alertname: DiskNearlyFull
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: page, namespace: winemall, persistentvolumeclaim: orders-1}
+            exp_annotations: {summary: "10% of the disk orders-1 is left"}
+
+  - name: "PodNotReady: a pod that is not scheduled reports no readiness"
+    interval: 1m
+    input_series:
+      - {series: 'kube_pod_info{namespace="winemall",pod="valkey-0"}', values: 1x12}
+      - {series: 'kube_pod_info{namespace="winemall",pod="winemall-brokers-0"}', values: 1x12}
+      - {series: 'kube_pod_status_ready{namespace="winemall",pod="winemall-brokers-0",condition="true"}', values: 1x12}
+    alert_rule_test:
+      - {alertname: PodNotReady, eval_time: 9m}
+      - alertname: PodNotReady
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, pod: valkey-0}
+            exp_annotations: {summary: "valkey-0 is not ready"}
+
+  - name: "JobFails: a Job that succeeds after a failure is left alone"
+    interval: 1m
+    input_series:
+      - {series: 'kube_job_status_failed{namespace="winemall",job_name="broken"}', values: 1x12}
+      - {series: 'kube_job_status_failed{namespace="winemall",job_name="retried"}', values: 1x12}
+      - {series: 'kube_job_status_succeeded{namespace="winemall",job_name="retried"}', values: 0 1x11}
+    alert_rule_test:
+      - {alertname: JobFails, eval_time: 9m}
+      - alertname: JobFails
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job_name: broken}
+            exp_annotations: {summary: "The Job broken fails"}
+
+  - name: "RolloutStuck: a rollout makes no progress"
+    interval: 1m
+    input_series:
+      - {series: 'kube_deployment_status_condition{namespace="winemall",deployment="gateway",condition="Progressing",status="false"}', values: 0 1x7}
+    alert_rule_test:
+      - {alertname: RolloutStuck, eval_time: 5m}
+      - alertname: RolloutStuck
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, deployment: gateway}
+            exp_annotations: {summary: "New instances of gateway do not become ready"}
+
+  - name: "KafkaCertificateEnds: a certificate has 24 days left"
+    interval: 1m
+    input_series:
+      - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall",type="cluster_ca"}', values: 2077200000x62}
+    alert_rule_test:
+      - {alertname: KafkaCertificateEnds, eval_time: 59m}
+      - alertname: KafkaCertificateEnds
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: ticket, type: cluster_ca}
+            exp_annotations: {summary: "Kafka's cluster_ca ends in 24d 0h 0m 0s, and was not renewed"}
+
+  - name: "KafkaCertificateNotTaken: one service was not restarted after a renewal; the gateway has no certificate"
+    interval: 5m
+    input_series:
+      - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}', values: 31536100000x300}
+      - {series: 'process_start_time_seconds{namespace="winemall",service="order-service"}', values: 50x300}
+      - {series: 'process_start_time_seconds{namespace="winemall",service="gateway"}', values: 50x300}
+      - {series: 'process_start_time_seconds{namespace="winemall",service="user-service"}', values: 200x300}
+    alert_rule_test:
+      - {alertname: KafkaCertificateNotTaken, eval_time: 23h}
+      - alertname: KafkaCertificateNotTaken
+        eval_time: 24h
+        exp_alerts:
+          - exp_labels: {severity: ticket, service: order-service}
+            exp_annotations: {summary: "order-service still uses the certificates from before their renewal"}
+
+  - name: "PlatformUnwatched: the metrics of pods are missing"
+    interval: 1m
+    input_series:
+      - {series: 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="winemall"}', values: 1x32}
+      - {series: 'kubelet_volume_stats_available_bytes{namespace="winemall"}', values: 1x32}
+      - {series: 'strimzi_certificate_expiration_timestamp_ms{cluster="winemall"}', values: 1x32}
+    alert_rule_test:
+      - {alertname: PlatformUnwatched, eval_time: 29m}
+      - alertname: PlatformUnwatched
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: ticket, namespace: winemall}
+            exp_annotations: {summary: "Metrics of backups, disks, certificates or pods are missing"}

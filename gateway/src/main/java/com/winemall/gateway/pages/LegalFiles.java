@@ -1,0 +1,85 @@
+package com.winemall.gateway.pages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.Translations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.FileSystemResource;
+import org.springframework.core.io.Resource;
+
+/// The versions of a text from before the first one that was published in the console. Each version
+/// is two files, such as `terms-2026-12-20.ko.txt` and `terms-2026-12-20.en.txt`. The last one by
+/// name is the newest.
+record LegalFiles(NavigableMap<String, Translations> versions) {
+
+    private static final String SETTING = "winemall.shop.texts";
+    private static final String TEMPLATE = "template";
+
+    /// @param name `terms` or `privacy`
+    /// @param directory null for the template that comes with the gateway
+    /// @throws InvalidSetting if there is no version, or a translation is missing
+    static LegalFiles read(String name, @Nullable Path directory) {
+        Function<String, Resource> files =
+                directory == null
+                        ? file -> new ClassPathResource("legal/" + file)
+                        : file -> new FileSystemResource(directory.resolve(file));
+        var versions = new TreeMap<String, Translations>();
+        for (var version : directory == null ? List.of(TEMPLATE) : versions(name, directory)) {
+            var prefix = name + "-" + version;
+            versions.put(
+                    version,
+                    new Translations(
+                            text(files, prefix + ".ko.txt"), text(files, prefix + ".en.txt")));
+        }
+        if (versions.isEmpty()) {
+            throw missing(name + "-….ko.txt");
+        }
+        return new LegalFiles(versions);
+    }
+
+    String current() {
+        return versions.lastKey();
+    }
+
+    private static List<String> versions(String name, Path directory) {
+        var pattern = Pattern.compile(name + "-([0-9A-Za-z.-]{1,40})\\.(?:ko|en)\\.txt");
+        try (var files = Files.list(directory)) {
+            return files.map(file -> pattern.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(file -> file.group(1))
+                    .distinct()
+                    .toList();
+        } catch (IOException e) {
+            throw new InvalidSetting(SETTING, "cannot be read: " + e, "Name a directory");
+        }
+    }
+
+    private static String text(Function<String, Resource> files, String name) {
+        var file = files.apply(name);
+        if (!file.exists()) {
+            throw missing(name);
+        }
+        try {
+            return file.getContentAsString(UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static InvalidSetting missing(String file) {
+        return new InvalidSetting(
+                SETTING, "has no " + file, "Add the text, in Korean and in English");
+    }
+}

@@ -1,0 +1,92 @@
+package com.winemall.gateway.pages;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.gateway.routing.UpstreamService;
+import com.winemall.settings.Translations;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reads the shop's pictures and the earlier versions of its texts from order-service. They never
+/// change, so each is read once and then served from memory.
+///
+/// The results fail with a [ResponseStatusException]: 404 for an unknown file, and 503 while
+/// order-service does not answer.
+@Component
+class PublishedFiles {
+
+    private static final Upstream OWNER =
+            new Upstream(UpstreamService.ORDER_SERVICE, TimeoutProfile.ORDINARY);
+    private static final int FILES_MAX = 16;
+    private static final Duration FAILURE_KEPT_FOR = Duration.ofSeconds(1);
+
+    /// These requests have no rate limit, so only this many calls run at a time.
+    private static final int CALLS_MAX = 8;
+
+    private final Cache<String, Object> files =
+            Caffeine.newBuilder().maximumSize(FILES_MAX).build();
+
+    /// The visitors who ask for a file at the same time share one call.
+    private final Cache<String, Mono<?>> recentCalls =
+            Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(FAILURE_KEPT_FOR).build();
+
+    private final Semaphore running = new Semaphore(CALLS_MAX);
+    private final ServiceCalls calls;
+
+    PublishedFiles(ServiceCalls calls) {
+        this.calls = calls;
+    }
+
+    Mono<Picture> picture(String name) {
+        return name.matches("[0-9a-f]{32}\\.(png|jpg)")
+                ? get("/shop-pictures/" + name, Picture.class)
+                : Mono.error(new ResponseStatusException(HttpStatus.NOT_FOUND));
+    }
+
+    /// @param section `TERMS` or `PRIVACY`
+    /// @param version one that the settings list
+    Mono<Translations> text(String section, String version) {
+        return get("/shop-texts/" + section + "/" + version, Translations.class);
+    }
+
+    private <T> Mono<T> get(String path, Class<T> type) {
+        var kept = files.getIfPresent(path);
+        return kept != null
+                ? Mono.just(type.cast(kept))
+                : recentCalls.get(path, _ -> read(path, type).cache()).cast(type);
+    }
+
+    private <T> Mono<T> read(String path, Class<T> type) {
+        if (!running.tryAcquire()) {
+            return Mono.error(new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE));
+        }
+        return calls.get(OWNER, path, Map.of())
+                .doFinally(_ -> running.release())
+                .onErrorMap(cause ->
+                        new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, null, cause))
+                .map(response -> {
+                    if (!response.isOk()) {
+                        throw new ResponseStatusException(
+                                response.status() == HttpStatus.NOT_FOUND.value()
+                                        ? HttpStatus.NOT_FOUND
+                                        : HttpStatus.SERVICE_UNAVAILABLE);
+                    }
+                    var file = JsonMapper.shared().readValue(response.body(), type);
+                    files.put(path, file);
+                    return file;
+                });
+    }
+
+    /// @param type `image/jpeg` or `image/png`
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Picture(String type, byte[] content) {}
+}

@@ -1,0 +1,59 @@
+package com.winemall.gateway.pages;
+
+import static org.springframework.web.reactive.function.server.RequestPredicates.methods;
+import static org.springframework.web.reactive.function.server.RequestPredicates.path;
+
+import java.net.URI;
+import java.time.Duration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.CacheControl;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerRequest;
+import org.springframework.web.reactive.function.server.ServerResponse;
+import reactor.core.publisher.Mono;
+
+/// The address at which mails show a wine. It redirects to the wine's present photo, so a mail
+/// keeps its picture when the merchant replaces the photo. If there is no photo to show, it
+/// redirects to a drawn bottle, so that no mail has a broken picture.
+@Configuration(proxyBeanMethods = false)
+class WinePictureRoute {
+
+    private static final CacheControl FOR_A_WHILE = CacheControl.maxAge(Duration.ofMinutes(10));
+
+    private final Heads heads;
+    private final Catalogue catalogue;
+
+    WinePictureRoute(Heads heads, Catalogue catalogue) {
+        this.heads = heads;
+        this.catalogue = catalogue;
+    }
+
+    /// This route comes first, because [PageRoutes] answers unknown paths with a "not found" page.
+    @Bean
+    @Order(0)
+    RouterFunction<ServerResponse> winePictures() {
+        return RouterFunctions.route(
+                methods(HttpMethod.GET, HttpMethod.HEAD).and(path(Heads.WINE + "/picture")),
+                this::redirect);
+    }
+
+    private Mono<ServerResponse> redirect(ServerRequest request) {
+        var picture =
+                heads.isOpenToAll()
+                        ? catalogue.wine(request.pathVariable("id")).map(Heads::picture)
+                        : Mono.<String>empty();
+        // Catalogue has logged the cause of an error.
+        return picture.onErrorComplete()
+                .defaultIfEmpty(Heads.ANY_BOTTLE)
+                .flatMap(path ->
+                        ServerResponse.status(HttpStatus.FOUND)
+                                .location(URI.create(path))
+                                .cacheControl(FOR_A_WHILE)
+                                .build());
+    }
+}

@@ -1,0 +1,131 @@
+package com.winemall.gateway.server;
+
+import com.winemall.gateway.authentication.AccessToken;
+import com.winemall.gateway.problem.GatewayProblem;
+import com.winemall.gateway.problem.ProblemWriter;
+import io.netty.channel.ChannelException;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.core.Ordered;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.stereotype.Component;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/// Reads a request's body, up to a size, before a service is called: a slow client costs no
+/// connection to the service and does not open its circuit breaker.
+@Component
+public class RequestBodyFilter implements GlobalFilter, Ordered {
+
+    private static final int BYTES_MAX = 256 * 1024;
+
+    /// The limit of a file that staff import. The services have the same one.
+    private static final int FILE_BYTES_MAX = 16 * 1024 * 1024;
+
+    private static final Set<String> FILE_TYPES = Set.of("application/octet-stream", "text/csv");
+
+    private final ProblemWriter problems;
+
+    RequestBodyFilter(ProblemWriter problems) {
+        this.problems = problems;
+    }
+
+    @Override
+    public int getOrder() {
+        return -50;
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+        return read(exchange, (complete, _) -> chain.filter(complete));
+    }
+
+    /// Reads the body and passes it on. If the body is too large or incomplete, it responds with a
+    /// problem document instead.
+    ///
+    /// @param then is given the body, and an exchange from which it can be read again
+    public Mono<Void> read(
+            ServerWebExchange exchange, BiFunction<ServerWebExchange, byte[], Mono<Void>> then) {
+        var headers = exchange.getRequest().getHeaders();
+        long length = headers.getContentLength();
+        int limit = isFileOfStaff(exchange) ? FILE_BYTES_MAX : BYTES_MAX;
+        if (length > limit) {
+            return tooLarge(exchange, limit);
+        }
+        if (length <= 0 && !headers.containsHeader(HttpHeaders.TRANSFER_ENCODING)) {
+            return then.apply(exchange, new byte[0]);
+        }
+        return DataBufferUtils.join(exchange.getRequest().getBody(), limit)
+                .map(RequestBodyFilter::bytes)
+                .defaultIfEmpty(new byte[0])
+                .map(body -> then.apply(withBody(exchange, body), body))
+                .onErrorResume(failure -> Mono.just(refuse(exchange, failure, limit)))
+                .flatMap(result -> result);
+    }
+
+    /// A customer never gets the higher limit, because the gateway holds each body in memory.
+    private static boolean isFileOfStaff(ServerWebExchange exchange) {
+        var token = AccessToken.verified(exchange);
+        if (token == null || !AccessToken.isOfStaff(token)) {
+            return false;
+        }
+        var type = exchange.getRequest().getHeaders().getFirst(HttpHeaders.CONTENT_TYPE);
+        return type != null
+                && FILE_TYPES.contains(type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT));
+    }
+
+    private Mono<Void> refuse(ServerWebExchange exchange, Throwable failure, int limit) {
+        return switch (failure) {
+            case DataBufferLimitException _ -> tooLarge(exchange, limit);
+            case ChannelException _ ->
+                    problems.write(
+                            exchange, GatewayProblem.REQUEST_TIMEOUT, "The body did not arrive");
+            default ->
+                    problems.write(
+                            exchange, GatewayProblem.INVALID_REQUEST, "The body is incomplete");
+        };
+    }
+
+    private Mono<Void> tooLarge(ServerWebExchange exchange, int limit) {
+        return problems.write(
+                exchange,
+                GatewayProblem.PAYLOAD_TOO_LARGE,
+                "The body may have at most " + limit + " bytes");
+    }
+
+    private static byte[] bytes(DataBuffer buffer) {
+        var bytes = new byte[buffer.readableByteCount()];
+        buffer.read(bytes);
+        DataBufferUtils.release(buffer);
+        return bytes;
+    }
+
+    private static ServerWebExchange withBody(ServerWebExchange exchange, byte[] body) {
+        return exchange.mutate().request(new CompleteRequest(exchange.getRequest(), body)).build();
+    }
+
+    private static final class CompleteRequest extends ServerHttpRequestDecorator {
+
+        private final byte[] body;
+
+        CompleteRequest(ServerHttpRequest request, byte[] body) {
+            super(request);
+            this.body = body;
+        }
+
+        @Override
+        public Flux<DataBuffer> getBody() {
+            return Flux.defer(() -> Flux.just(DefaultDataBufferFactory.sharedInstance.wrap(body)));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package com.winemall.gateway;
+
+import static com.winemall.gateway.FakeBackends.ORDERS;
+import static com.winemall.gateway.FakeBackends.PRODUCTS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.LegalText;
+import com.winemall.settings.LegalTexts;
+import com.winemall.settings.Look;
+import com.winemall.settings.SavedSettings;
+import com.winemall.settings.Translations;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import reactor.core.publisher.Mono;
+
+@GatewayTest
+class SettingsIT {
+
+    private static final String LOGO = "0123456789abcdef0123456789abcdef.png";
+
+    private final Client client;
+    private final CurrentSettings settings;
+
+    SettingsIT(@LocalServerPort int port, CurrentSettings settings) {
+        this.client = Client.of(port);
+        this.settings = settings;
+    }
+
+    @AfterEach
+    void return_to_the_initial_settings() {
+        publish(ORDERS, null, null);
+    }
+
+    @Test
+    void pages_get_a_change_without_a_restart_and_also_while_its_owner_is_down() {
+        ORDERS.script(
+                "/shop-pictures/" + LOGO,
+                _ -> Mono.just(Map.of("type", "image/png", "content", "bG9nbw==")));
+        ORDERS.script(
+                "/shop-texts/TERMS/2026-12-20.1", _ -> Mono.just(new Translations("하나", "One")));
+        assertThat(client.get(Look.PICTURES + LOGO).body()).isEqualTo("logo");
+        var terms =
+                new LegalText(
+                        "2026-12-20.2", List.of("2026-12-20.1"), new Translations("둘", "Two"));
+
+        ORDERS.stop();
+        try {
+            publish(
+                    PRODUCTS,
+                    new Look("Cave", LOGO, null, null, null),
+                    new LegalTexts(terms, null));
+
+            var shop = client.get("/api/shop").json();
+            assertThat(shop.get("shopName").asString()).isEqualTo("Cave");
+            assertThat(shop.get("terms").asString()).isEqualTo("2026-12-20.2");
+            assertThat(client.get("/terms").body()).contains("2026-12-20.2");
+            assertThat(client.get(shop.get("logo").asString()).header("Content-Type"))
+                    .isEqualTo("image/png");
+            var inForce = client.get("/api/shop/terms").json();
+            assertThat(inForce.at("/text/en").asString()).isEqualTo("Two");
+            assertThat(inForce.get("versions").toString())
+                    .isEqualTo("[\"2026-12-20.2\",\"2026-12-20.1\",\"template\"]");
+            assertThat(client.get(Look.PICTURES + LOGO.replace('0', '1')).status()).isEqualTo(503);
+        } finally {
+            ORDERS.start();
+        }
+
+        await().untilAsserted(() ->
+                assertThat(client.get("/api/shop/terms?version=2026-12-20.1").body())
+                        .contains("One"));
+        assertThat(client.get("/api/shop/terms?version=other").status()).isEqualTo(404);
+    }
+
+    private void publish(FakeService by, Look look, LegalTexts texts) {
+        long version = settings.get().version() + 1;
+        by.keep(
+                new SavedSettings(
+                        version, null, look, null, null, texts, null, null, null, null, null,
+                        null));
+        await().until(() -> settings.get().version() == version);
+    }
+}

@@ -1,0 +1,35 @@
+package com.winemall.gateway.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.settings.Providers;
+import com.winemall.settings.Providers.Identification;
+import com.winemall.settings.Providers.Mail;
+import com.winemall.settings.Providers.Payments;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PageSettingsTest {
+
+    @Test
+    void the_payment_pages_may_load_the_chosen_provider_and_no_other() {
+        assertThat(origins(Payments.STRIPE, Identification.NONE))
+                .contains("https://js.stripe.com")
+                .allMatch(origin -> origin.endsWith(".stripe.com"));
+        assertThat(origins(Payments.NONE, Identification.PORTONE))
+                .contains("https://cdn.portone.io");
+        assertThat(origins(Payments.SIMULATOR, Identification.SIMULATOR)).isEmpty();
+    }
+
+    @Test
+    void the_origins_of_a_payment_company_are_added_to_those_of_portone() {
+        assertThat(origins(Payments.PORTONE, Identification.NONE, "https://pay.example"))
+                .contains("https://cdn.portone.io", "https://pay.example");
+    }
+
+    private static Set<String> origins(Payments payments, Identification agency, String... more) {
+        return new PageSettings(null, List.of(more), null)
+                .originsOf(new Providers(payments, agency, Mail.NONE));
+    }
+}

@@ -1,0 +1,6 @@
+package com.winemall.contracts.user;
+
+/// How staff can reach a person who no longer has an account.
+///
+/// @param locale `ko` or `en`
+public record Contact(String email, String name, String locale) {}

@@ -1,0 +1,22 @@
+package com.winemall.contracts.user;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.CustomerGroupId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What decides which mails a member gets, apart from those about their orders.
+///
+/// @param groups the merchant's groups that the member is in
+/// @param unclaimed true if the merchant has imported the account, and its owner has not claimed it
+/// @param advertising absent if the member has not decided, or has yet to confirm their address
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Membership(
+        List<CustomerGroupId> groups,
+        boolean unclaimed,
+        @Nullable AdvertisingDecision advertising) {
+
+    public Membership {
+        groups = List.copyOf(groups);
+    }
+}

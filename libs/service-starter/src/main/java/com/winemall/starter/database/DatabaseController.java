@@ -1,0 +1,43 @@
+package com.winemall.starter.database;
+
+import com.winemall.starter.rewind.Rewinds;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import jakarta.validation.Valid;
+import java.util.UUID;
+import org.springframework.core.env.Environment;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/// This service's part of `/api/databases`, on its own port: the gateway has no route to it.
+@RestController
+class DatabaseController {
+
+    private final Rewinds rewinds;
+    private final ClockOffsets clocks;
+    private final String service;
+
+    DatabaseController(Rewinds rewinds, ClockOffsets clocks, Environment environment) {
+        this.rewinds = rewinds;
+        this.clocks = clocks;
+        this.service = environment.getRequiredProperty("spring.application.name");
+    }
+
+    @GetMapping("/database")
+    DatabaseState state() {
+        return new DatabaseState(service, rewinds.open().orElse(null), clocks.differing());
+    }
+
+    @PostMapping("/database/rewinds/{id}/resolution")
+    DatabaseState resolve(
+            @PathVariable UUID id, @Valid @RequestBody RewindResolution body, Caller caller) {
+        if (!rewinds.resolve(id, caller.name() + " (" + caller.id() + ")", body.reason())) {
+            throw new ProblemException(CommonProblem.NOT_FOUND, "There is no rewind " + id);
+        }
+        return state();
+    }
+}

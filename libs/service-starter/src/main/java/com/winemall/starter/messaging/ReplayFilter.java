@@ -1,0 +1,131 @@
+package com.winemall.starter.messaging;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the records that a listener has already handled and answered from reaching it again, so
+/// that reading a topic again changes nothing and sends nothing (ADR 70). Records that it has
+/// missed do reach it.
+///
+/// Only the consumer's thread uses this class.
+final class ReplayFilter implements RecordListener {
+
+    private static final Logger log = LoggerFactory.getLogger(ReplayFilter.class);
+
+    private final RecordListener listener;
+    private final Memory memory;
+
+    /// The offset after the last poll. The memory is asked only if a poll begins somewhere else.
+    private final Map<TopicPartition, Long> expected = new HashMap<>();
+
+    private final Map<TopicPartition, List<HandledRange>> handledBefore = new HashMap<>();
+
+    ReplayFilter(RecordListener listener, Memory memory) {
+        this.listener = listener;
+        this.memory = memory;
+    }
+
+    @Override
+    public String name() {
+        return listener.name();
+    }
+
+    @Override
+    public List<String> topics() {
+        return listener.topics();
+    }
+
+    @Override
+    public PollMode pollMode() {
+        return listener.pollMode();
+    }
+
+    @Override
+    public void onMessage(List<ConsumerRecord<String, byte[]>> poll) {
+        var byPartition = poll.stream().collect(groupingBy(ReplayFilter::partitionOf));
+        byPartition.forEach((partition, records) -> {
+            if (expected.getOrDefault(partition, -1L) != records.getFirst().offset()) {
+                handledBefore.put(partition, memory.of(name(), partition));
+            }
+        });
+
+        List<ConsumerRecord<String, byte[]>> unhandled = new ArrayList<>(poll.size());
+        for (var record : poll) {
+            if (!wasHandled(record)) {
+                unhandled.add(record);
+            }
+        }
+        if (unhandled.size() < poll.size()) {
+            log.atInfo()
+                    .addKeyValue("consumer", name())
+                    .addKeyValue("records", poll.size() - unhandled.size())
+                    .log("records skipped because they were handled before");
+        }
+        if (!unhandled.isEmpty()) {
+            listener.onMessage(unhandled);
+        }
+
+        byPartition.forEach((partition, records) -> {
+            var range = rangeOf(records);
+            memory.add(name(), partition, range);
+            expected.put(partition, range.next());
+        });
+    }
+
+    /// A broker that has lost records gives their offsets to new ones. A record is therefore taken
+    /// for a handled one only if its timestamp is old enough, too.
+    private boolean wasHandled(ConsumerRecord<String, byte[]> record) {
+        var partition = partitionOf(record);
+        var ahead =
+                handledBefore.getOrDefault(partition, List.of()).stream()
+                        .filter(range -> range.next() > record.offset())
+                        .toList();
+        if (ahead.stream().noneMatch(range -> sentAt(record).isAfter(range.newestSentAt()))) {
+            return ahead.stream().anyMatch(range -> range.includes(record.offset()));
+        }
+        log.atWarn()
+                .addKeyValue("consumer", name())
+                .addKeyValue("partition", partition)
+                .addKeyValue("offset", record.offset())
+                .log(
+                        "a new record has an offset that was used before; Kafka may have lost records");
+        memory.forgetFrom(name(), partition, record.offset());
+        handledBefore.remove(partition);
+        return false;
+    }
+
+    private static HandledRange rangeOf(List<ConsumerRecord<String, byte[]>> records) {
+        return new HandledRange(
+                records.getFirst().offset(),
+                records.getLast().offset() + 1,
+                records.stream().map(ReplayFilter::sentAt).max(Instant::compareTo).orElseThrow());
+    }
+
+    private static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {
+        return new TopicPartition(record.topic(), record.partition());
+    }
+
+    private static Instant sentAt(ConsumerRecord<?, ?> record) {
+        return Instant.ofEpochMilli(record.timestamp());
+    }
+
+    /// What the consumers of a service have handled, on all of its instances.
+    interface Memory {
+
+        List<HandledRange> of(String consumer, TopicPartition partition);
+
+        void add(String consumer, TopicPartition partition, HandledRange range);
+
+        /// Forgets this offset and all later ones.
+        void forgetFrom(String consumer, TopicPartition partition, long offset);
+    }
+}

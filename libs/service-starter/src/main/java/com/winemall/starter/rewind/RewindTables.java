@@ -1,0 +1,111 @@
+package com.winemall.starter.rewind;
+
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.utc;
+
+import com.winemall.starter.rewind.Mark.Writer;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The tables `database_identity`, `database_mark` and `database_rewind`.
+class RewindTables {
+
+    private final JdbcClient jdbc;
+
+    RewindTables(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    UUID identity() {
+        return jdbc.sql("select id from database_identity").query(UUID.class).single();
+    }
+
+    boolean hasMarks() {
+        return jdbc.sql("select exists (select from database_mark)").query(Boolean.class).single();
+    }
+
+    /// Writes a mark, provided that the database has an earlier one.
+    ///
+    /// @param earlier null to write the mark in any case
+    /// @return empty if the earlier mark is lost
+    Optional<Marked> mark(UUID instance, Writer writer, long number, @Nullable Mark earlier) {
+        return jdbc.sql(
+                        """
+                        insert into database_mark (instance, writer, number)
+                        select :instance, :writer, :number
+                        where :earlierInstance::uuid is null or exists (
+                            select from database_mark
+                            where instance = :earlierInstance::uuid and writer = :earlierWriter
+                              and number >= :earlierNumber)
+                        on conflict (instance, writer) do update
+                        set number = greatest(database_mark.number, excluded.number),
+                            marked_at = excluded.marked_at
+                        returning marked_at,
+                            exists (select from database_rewind where resolved_at is null) as is_rewound
+                        """)
+                .param("instance", instance)
+                .param("writer", writer.name())
+                .param("number", number)
+                .param("earlierInstance", earlier == null ? null : earlier.instance())
+                .param("earlierWriter", earlier == null ? "" : earlier.writer().name())
+                .param("earlierNumber", earlier == null ? 0L : earlier.number())
+                .query((row, _) ->
+                        new Marked(
+                                new Mark(instance, writer, number, instant(row, "marked_at")),
+                                row.getBoolean("is_rewound")))
+                .optional();
+    }
+
+    /// Removes the marks of instances that stopped so long ago that Kafka has forgotten them, too.
+    void removeOldMarks() {
+        jdbc.sql(
+                        """
+                        delete from database_mark where instance in (
+                            select instance from database_mark
+                            group by instance having max(marked_at) < now() - interval '90 days')
+                        """)
+                .update();
+    }
+
+    void recordLossOf(Mark lost) {
+        jdbc.sql("select record_rewind(:at)")
+                .param("at", utc(lost.at()))
+                .query((_, _) -> true)
+                .single();
+    }
+
+    Optional<Rewind> open() {
+        return jdbc.sql(
+                        "select id, lost_after, noticed_at from database_rewind where resolved_at is null")
+                .query((row, _) ->
+                        new Rewind(
+                                row.getObject("id", UUID.class),
+                                instant(row, "lost_after"),
+                                instant(row, "noticed_at")))
+                .optional();
+    }
+
+    /// A rewind that is resolved already keeps its first resolution.
+    ///
+    /// @return whether there is such a rewind
+    boolean resolve(UUID id, String actor, String reason) {
+        return jdbc.sql(
+                                """
+                                update database_rewind
+                                set resolved_at = coalesce(resolved_at, now()),
+                                    resolved_by = coalesce(resolved_by, :actor),
+                                    reason = coalesce(reason, :reason)
+                                where id = :id
+                                """)
+                        .param("id", id)
+                        .param("actor", actor)
+                        .param("reason", reason)
+                        .update()
+                == 1;
+    }
+
+    /// @param isRewound whether a rewind is open
+    record Marked(Mark mark, boolean isRewound) {}
+}

@@ -1,0 +1,146 @@
+package com.winemall.starter.rewind;
+
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.rewind.Mark.Writer;
+import com.winemall.starter.rewind.RewindTables.Marked;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.TransientDataAccessResourceException;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/// Says whether this service's database has lost transactions that it had confirmed.
+///
+/// The instance commits a [Mark] every second ([RewindDetector]), and each time requires that its
+/// previous mark is still there. If it is not, a [Rewind] is stored. It stays open, for all
+/// instances and across restarts, until an operator resolves it.
+public class Rewinds {
+
+    private static final Logger log = LoggerFactory.getLogger(Rewinds.class);
+
+    private final RewindTables tables;
+    private final TransactionOperations transaction;
+    private final UUID instance;
+    private final AtomicLong numbers = new AtomicLong();
+    private volatile @Nullable Mark lastCommitted;
+    private volatile @Nullable Rewind open;
+    private volatile boolean isStartChecked;
+
+    Rewinds(
+            RewindTables tables,
+            TransactionOperations transaction,
+            FreshIds ids,
+            MeterRegistry meters) {
+        this.tables = tables;
+        this.transaction = transaction;
+        this.instance = ids.next();
+        Gauge.builder("winemall.database.rewound", () -> open == null ? 0 : 1)
+                .description(
+                        "1 from a loss of committed transactions until an operator resolves it")
+                .register(meters);
+    }
+
+    /// Returns the rewind that no operator has resolved yet. It makes no query, and its answer is
+    /// up to a second old.
+    public Optional<Rewind> open() {
+        return Optional.ofNullable(open);
+    }
+
+    /// Returns whether a rewind is open, for a consumer that gives out what exists only once. Call
+    /// it first in the transaction of the poll; it costs one statement.
+    ///
+    /// Unlike [#open], it is exact in the first transaction after a failover. It also marks this
+    /// transaction, so that its loss is noticed even if nothing else was lost.
+    ///
+    /// @throws TransientDataAccessResourceException until the database has been compared with the
+    ///   mark in Kafka; the poll is then delivered again
+    public boolean checkInTransaction() {
+        if (!isStartChecked) {
+            throw new TransientDataAccessResourceException(
+                    "the database has not been compared with its mark in Kafka yet");
+        }
+        return mark(Writer.CONSUMER, lastCommitted).isRewound();
+    }
+
+    /// Commits the next mark, and reads the open rewind.
+    void check() {
+        check(lastCommitted);
+    }
+
+    /// Checks that the database has what the instances before this one committed.
+    ///
+    /// @param published their last mark, or null if none is known
+    void checkStart(@Nullable Mark published) {
+        check();
+        if (published != null) {
+            check(published);
+        }
+        isStartChecked = true;
+    }
+
+    /// This method is synchronized, so that an earlier answer never replaces a later one.
+    private synchronized void check(@Nullable Mark expected) {
+        var found =
+                transaction.execute(_ ->
+                        mark(Writer.TIMER, expected).isRewound()
+                                ? tables.open()
+                                : Optional.<Rewind>empty());
+        if (found.isPresent() && open == null) {
+            log.atError()
+                    .addKeyValue("rewindId", found.get().id())
+                    .addKeyValue("lostAfter", found.get().lostAfter())
+                    .log(
+                            "database has lost committed transactions; see \"A database went back in time\" in the runbook");
+        }
+        open = found.orElse(null);
+    }
+
+    private Marked mark(Writer writer, @Nullable Mark expected) {
+        long number = numbers.incrementAndGet();
+        var marked =
+                tables.mark(instance, writer, number, expected)
+                        .orElseGet(() -> {
+                            tables.recordLossOf(Objects.requireNonNull(expected));
+                            return tables.mark(instance, writer, number, null).orElseThrow();
+                        });
+        // A commit that was not confirmed may be lost without any fault, even with a synchronous
+        // replica.
+        TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        lastCommitted = marked.mark();
+                    }
+                });
+        return marked;
+    }
+
+    boolean isStartChecked() {
+        return isStartChecked;
+    }
+
+    Mark lastCommitted() {
+        return Objects.requireNonNull(lastCommitted);
+    }
+
+    /// Ends a rewind. Repeating it changes nothing.
+    ///
+    /// @param actor the operator's name and id
+    /// @return whether this database has such a rewind
+    public boolean resolve(UUID id, String actor, String reason) {
+        if (!tables.resolve(id, actor, reason)) {
+            return false;
+        }
+        log.atInfo().addKeyValue("rewindId", id).log("rewind resolved by an operator");
+        check();
+        return true;
+    }
+}

@@ -1,0 +1,9 @@
+package com.winemall.starter.settings;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Import;
+
+/// Provides the [com.winemall.settings.CurrentSettings].
+@AutoConfiguration
+@Import({SettingsCopy.class, SettingsCopyController.class, SettingsListener.class})
+public class SettingsAutoConfiguration {}

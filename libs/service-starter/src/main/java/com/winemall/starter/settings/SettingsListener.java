@@ -1,0 +1,60 @@
+package com.winemall.starter.settings;
+
+import com.winemall.contracts.Topics;
+import com.winemall.starter.messaging.MalformedMessage;
+import com.winemall.starter.messaging.MessageCodec;
+import com.winemall.starter.messaging.RecordListener;
+import java.util.List;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+import tools.jackson.core.JacksonException;
+
+/// Stores the settings that order-service publishes. During an outage of the database the poll is
+/// delivered again. This consumer has no dead letters, because the next message replaces an
+/// unreadable one.
+class SettingsListener implements RecordListener {
+
+    private static final Logger log = LoggerFactory.getLogger(SettingsListener.class);
+
+    /// The owner writes its copy in the transaction of the change.
+    private static final String OWNER = "order-service";
+
+    private final SettingsCopy copy;
+    private final MessageCodec codec;
+    private final boolean isOwner;
+
+    SettingsListener(SettingsCopy copy, MessageCodec codec, Environment environment) {
+        this.copy = copy;
+        this.codec = codec;
+        this.isOwner = OWNER.equals(environment.getProperty("spring.application.name"));
+    }
+
+    @Override
+    public String name() {
+        return "settings";
+    }
+
+    @Override
+    public List<String> topics() {
+        return isOwner ? List.of() : List.of(Topics.ORDER_SETTINGS.name());
+    }
+
+    @Override
+    public void onMessage(List<ConsumerRecord<String, byte[]>> poll) {
+        for (var raw : poll) {
+            try {
+                copy.store(codec.decode(Topics.ORDER_SETTINGS, raw).message().document());
+            } catch (MalformedMessage | JacksonException e) {
+                // The exception's message may quote the document, so only its type is logged.
+                log.atError()
+                        .addKeyValue("offset", raw.offset())
+                        .addKeyValue("reason", e.getClass().getSimpleName())
+                        .log(
+                                "published shop settings are unreadable; the last version stays in force");
+            }
+        }
+        copy.refresh();
+    }
+}

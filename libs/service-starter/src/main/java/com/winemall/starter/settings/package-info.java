@@ -1,0 +1,5 @@
+/// Each service's copy of the merchant's settings (ADR 61).
+@NullMarked
+package com.winemall.starter.settings;
+
+import org.jspecify.annotations.NullMarked;

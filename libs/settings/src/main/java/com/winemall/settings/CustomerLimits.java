@@ -1,0 +1,22 @@
+package com.winemall.settings;
+
+import java.time.Duration;
+
+/// How much stock one customer can hold without paying. Orders of limited sales do not count,
+/// because sales have limits of their own.
+///
+/// @param bottlesMax bottles in all unpaid orders of a customer; 0 for no limit
+/// @param lapsedOrdersMax orders that may end unpaid within `pause`; 0 for no limit
+/// @param pause how long a customer who has reached `lapsedOrdersMax` cannot order, counted from
+///   the end of the first of these orders
+/// @param reservedUnitsMax the most units of one product that a customer's queued orders can ask
+///   for in total
+public record CustomerLimits(
+        int bottlesMax, int lapsedOrdersMax, Duration pause, int reservedUnitsMax)
+        implements Section {
+
+    /// Returns whether unpaid orders are limited in any way.
+    public boolean limitUnpaidOrders() {
+        return bottlesMax > 0 || lapsedOrdersMax > 0;
+    }
+}

@@ -1,0 +1,152 @@
+package com.winemall.settings;
+
+import com.winemall.settings.PickupOffer.PickupStore;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+
+/// Reads the first values of the [ShopSettings] from the properties. Each section has these values
+/// until the merchant saves it in the console.
+public final class InitialSettings {
+
+    /// The name of a shop whose merchant has not chosen one.
+    public static final String PRODUCT_NAME = "WineMall";
+
+    private InitialSettings() {}
+
+    /// @throws InvalidSetting if a property has a value that cannot be used
+    public static ShopSettings of(Environment environment) {
+        return of(Binder.get(environment));
+    }
+
+    /// Like [#of(Environment)], for properties such as `winemall.shop.country`.
+    public static ShopSettings of(Map<String, String> properties) {
+        return of(new Binder(new MapConfigurationPropertySource(properties)));
+    }
+
+    private static ShopSettings of(Binder binder) {
+        var shop = bind(binder, Shop.class);
+        var merchant = bind(binder, Merchant.class);
+        var fulfilment = bind(binder, Fulfilment.class);
+        var times = bind(binder, Times.class);
+        var unpaid = bind(binder, Unpaid.class);
+        var law = new ConsumerLaw(shop.country(), shop.zone(), shop.withdrawalDays());
+        var currency = new ShopCurrency(shop.currency());
+        var seller =
+                merchant.name() == null || merchant.name().isBlank()
+                        ? PRODUCT_NAME
+                        : merchant.name();
+        return new ShopSettings(
+                0,
+                // Earlier versions did not start without the seller's particulars, so a shop that
+                // has them is one that already sells.
+                new Opening(
+                        Objects.requireNonNullElse(shop.open(), merchant.missing(law).isEmpty())),
+                new Look(shop.name().isBlank() ? seller : shop.name(), null, null, null, null),
+                merchant,
+                new ShopRegion(
+                        law.country(), law.zone(), currency.currency(), law.withdrawalDays()),
+                new LegalTexts(null, null),
+                new DeliveryOffer(
+                        fulfilment.delivery(),
+                        fulfilment.deliveryCost(),
+                        fulfilment.deliveryFreeFrom(),
+                        fulfilment.countries()),
+                new PickupOffer(
+                        fulfilment.pickup(), fulfilment.collectWithin(), fulfilment.stores()),
+                new Vat(shop.vatPercent()),
+                new TimesToPay(times.paymentWindow(), times.reservationWindow()),
+                new CustomerLimits(
+                        unpaid.bottlesMax(),
+                        unpaid.lapsedOrdersMax(),
+                        unpaid.pause(),
+                        bind(binder, Reservations.class).unitsMax()),
+                new AgeRule(shop.adultCheck()));
+    }
+
+    private static <T> T bind(Binder binder, Class<T> properties) {
+        var prefix =
+                Objects.requireNonNull(properties.getAnnotation(ConfigurationProperties.class))
+                        .value();
+        return binder.bindOrCreate(prefix, properties);
+    }
+
+    private static void requireAtLeast(long least, long value, String property) {
+        if (value < least) {
+            throw new InvalidSetting(property, "is too small", "Set at least " + least);
+        }
+    }
+
+    @ConfigurationProperties("winemall.shop")
+    record Shop(
+            @Nullable Boolean open,
+            @DefaultValue("") String name,
+            @DefaultValue("KR") String country,
+            @DefaultValue("Asia/Seoul") ZoneId zone,
+            @DefaultValue("KRW") Currency currency,
+            @DefaultValue("0") int withdrawalDays,
+            @Nullable BigDecimal vatPercent,
+            @DefaultValue("OFF") AdultsOnly adultCheck) {}
+
+    @ConfigurationProperties("winemall.fulfilment")
+    record Fulfilment(
+            @DefaultValue("false") boolean pickup,
+            @DefaultValue("true") boolean delivery,
+            @DefaultValue("14d") Duration collectWithin,
+            @DefaultValue List<PickupStore> stores,
+            @DefaultValue("0") long deliveryCost,
+            @Nullable Long deliveryFreeFrom,
+            @DefaultValue List<String> countries) {
+
+        Fulfilment {
+            if (!pickup && !delivery) {
+                throw new InvalidSetting(
+                        "winemall.fulfilment",
+                        "needs pickup or delivery",
+                        "Offer one of them, so that orders can reach their customers");
+            }
+            if (pickup && stores.isEmpty()) {
+                throw new InvalidSetting(
+                        "winemall.fulfilment.stores",
+                        "has to name a store",
+                        "Add one, or set winemall.fulfilment.pickup to false");
+            }
+            requireAtLeast(0, deliveryCost, "winemall.fulfilment.delivery-cost");
+        }
+    }
+
+    @ConfigurationProperties("winemall.orders")
+    record Times(
+            @DefaultValue("5m") Duration paymentWindow,
+            @DefaultValue("24h") Duration reservationWindow) {}
+
+    @ConfigurationProperties("winemall.orders.unpaid")
+    record Unpaid(
+            @DefaultValue("24") int bottlesMax,
+            @DefaultValue("3") int lapsedOrdersMax,
+            @DefaultValue("1h") Duration pause) {
+
+        Unpaid {
+            requireAtLeast(0, bottlesMax, "winemall.orders.unpaid.bottles-max");
+            requireAtLeast(0, lapsedOrdersMax, "winemall.orders.unpaid.lapsed-orders-max");
+        }
+    }
+
+    @ConfigurationProperties("winemall.reservations")
+    record Reservations(@DefaultValue("12") int unitsMax) {
+
+        Reservations {
+            requireAtLeast(1, unitsMax, "winemall.reservations.units-max");
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package com.winemall.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+class InitialSettingsTest {
+
+    private static final ShopSettings FRENCH =
+            InitialSettings.of(
+                    Map.of(
+                            "winemall.shop.country", "FR",
+                            "winemall.merchant.name", "Cave SARL",
+                            "winemall.merchant.address", "1 rue X, Paris",
+                            "winemall.merchant.phone", "01",
+                            "winemall.merchant.email", "cave@example.test",
+                            "winemall.fulfilment.delivery-cost", "900"));
+
+    @Test
+    void an_existing_shop_is_open_and_has_the_values_of_its_properties() {
+        assertThat(FRENCH.opening().open()).isTrue();
+        assertThat(FRENCH.look().name()).isEqualTo("Cave SARL");
+        assertThat(FRENCH.region().withdrawalDays()).isEqualTo(14);
+        assertThat(FRENCH.delivery()).isEqualTo(new DeliveryOffer(true, 900, null, List.of()));
+    }
+
+    @Test
+    void a_shop_without_a_seller_is_not_open_yet() {
+        assertThat(InitialSettings.of(Map.of()).opening().open()).isFalse();
+    }
+
+    @Test
+    void pick_up_or_delivery_is_required() {
+        assertThatThrownBy(
+                        () -> InitialSettings.of(Map.of("winemall.fulfilment.delivery", "false")))
+                .rootCause()
+                .hasMessageContaining("needs pickup or delivery");
+        assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.fulfilment.pickup", "true")))
+                .rootCause()
+                .hasMessageContaining("winemall.fulfilment.stores");
+    }
+
+    @Test
+    void a_saved_section_replaces_its_initial_value_and_no_other() {
+        var free = new DeliveryOffer(true, 0, null, List.of("FR"));
+        var saved =
+                new SavedSettings(
+                        3, null, null, null, null, null, free, null, null, null, null, null);
+
+        var settings = saved.over(FRENCH);
+
+        assertThat(settings.version()).isEqualTo(3);
+        assertThat(settings)
+                .usingRecursiveComparison()
+                .ignoringFields("version")
+                .isEqualTo(FRENCH.with(free));
+    }
+
+    @Test
+    void a_derived_value_is_built_again_only_after_a_change() {
+        var settings = new AtomicReference<>(FRENCH);
+        CurrentSettings current = settings::get;
+        var derived = current.derive(it -> List.of(it.opening().open()));
+        var first = derived.get();
+
+        assertThat(derived.get()).isSameAs(first);
+        settings.set(FRENCH.with(new Opening(false)));
+        assertThat(derived.get()).containsExactly(false);
+    }
+}

@@ -1,0 +1,152 @@
+package com.winemall.spreadsheets;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Guesses which row has the titles, and which column has which field. It would rather guess no
+/// column than a wrong one, because the merchant notices a missing column sooner.
+final class ColumnGuesses {
+
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
+    private static final Pattern DETAILS = Pattern.compile("\\([^)]*\\)|\\[[^]]*]|\\d");
+
+    /// A number or an email address, which is unlikely in a row of titles.
+    private static final Pattern VALUE = Pattern.compile("[\\d.,% -]+|\\S+@\\S+");
+
+    private final ImportLayout layout;
+
+    /// The titles of each field as they are compared, the best first.
+    private final Map<String, List<String>> keys = new LinkedHashMap<>();
+
+    ColumnGuesses(ImportLayout layout) {
+        this.layout = layout;
+        for (var field : layout.fields()) {
+            keys.put(
+                    field.name(),
+                    Stream.concat(Stream.of(field.name()), field.titles().stream())
+                            .map(ColumnGuesses::key)
+                            .filter(it -> !it.isEmpty())
+                            .toList());
+        }
+    }
+
+    /// Returns the first of the rows in which the most fields have a known title. If no title is
+    /// known, it returns the first row that spans the table, unless that row has values.
+    Sheets.Row titles(List<Sheets.Row> top) {
+        var best = TitledSheet.NO_TITLES;
+        long most = 0;
+        for (var row : top) {
+            long known = knownFields(row);
+            // One known word may as well be a value, or a heading above the table.
+            if (known > most && (known > 1 || (hasOnlyWords(row) && spansTable(row, top)))) {
+                best = row;
+                most = known;
+            }
+        }
+        if (most > 1) {
+            return best;
+        }
+        var first =
+                top.stream()
+                        .filter(it -> spansTable(it, top))
+                        .findFirst()
+                        .filter(ColumnGuesses::hasOnlyWords);
+        return most == 1 && first.isPresent() ? best : first.orElse(TitledSheet.NO_TITLES);
+    }
+
+    private long knownFields(Sheets.Row row) {
+        var titles =
+                row.cells().stream()
+                        .flatMap(it -> Stream.of(key(it), looseKey(it)))
+                        .collect(Collectors.toSet());
+        return keys.values().stream().filter(it -> it.stream().anyMatch(titles::contains)).count();
+    }
+
+    private static boolean hasOnlyWords(Sheets.Row row) {
+        return row.cells().stream().noneMatch(VALUE.asMatchPredicate());
+    }
+
+    private static boolean spansTable(Sheets.Row row, List<Sheets.Row> top) {
+        return filledCells(row) * 2
+                > top.stream().mapToLong(ColumnGuesses::filledCells).max().orElse(0);
+    }
+
+    private static long filledCells(Sheets.Row row) {
+        return row.cells().stream().filter(it -> !it.isEmpty()).count();
+    }
+
+    /// Returns the column, from 0, of each field for which there is a guess. No column is guessed
+    /// for two fields.
+    Map<String, Integer> columns(TitledSheet sheet) {
+        Map<String, Integer> columns = new LinkedHashMap<>();
+        for (var match : matches(sheet)) {
+            if (!columns.containsValue(match.column())) {
+                columns.putIfAbsent(match.field(), match.column());
+            }
+        }
+        for (var field : layout.fields()) {
+            var shape = field.shape();
+            if (shape != null
+                    && (shape.isUnmistakable() || !sheet.hasTitles())
+                    && !columns.containsKey(field.name())) {
+                var fitting =
+                        IntStream.range(0, sheet.width())
+                                .filter(it -> !columns.containsValue(it) && fits(sheet, it, shape))
+                                .toArray();
+                if (fitting.length == 1) {
+                    columns.put(field.name(), fitting[0]);
+                }
+            }
+        }
+        return columns;
+    }
+
+    /// Returns the matches of titles, the best first. A loose match counts only if it is the only
+    /// one, because `Price (net)` and `Price (gross)` leave open which of them is meant.
+    private List<Match> matches(TitledSheet sheet) {
+        var exact = sheet.titles().cells().stream().map(ColumnGuesses::key).toList();
+        var loose = sheet.titles().cells().stream().map(ColumnGuesses::looseKey).toList();
+        List<Match> matches = new ArrayList<>();
+        keys.forEach((field, titles) -> {
+            for (int rank = 0; rank < titles.size(); rank++) {
+                var title = titles.get(rank);
+                boolean isLoose = !exact.contains(title);
+                int column = (isLoose ? loose : exact).indexOf(title);
+                if (column >= 0 && (!isLoose || column == loose.lastIndexOf(title))) {
+                    matches.add(new Match(field, column, isLoose, !sheet.hasValues(column), rank));
+                }
+            }
+        });
+        matches.sort(
+                Comparator.comparing(Match::isLoose)
+                        .thenComparing(Match::isEmpty)
+                        .thenComparingInt(Match::rank));
+        return matches;
+    }
+
+    private static boolean fits(TitledSheet sheet, int column, ImportField.Shape shape) {
+        long passing = sheet.values(column).filter(shape.test()).count();
+        return passing > 0 && passing * 2 >= sheet.values(column).count();
+    }
+
+    private static String key(String title) {
+        var withoutAccents = Normalizer.normalize(title, Normalizer.Form.NFKD);
+        return PUNCTUATION.matcher(withoutAccents).replaceAll("").toLowerCase(Locale.ROOT);
+    }
+
+    private static String looseKey(String title) {
+        return key(DETAILS.matcher(title).replaceAll(""));
+    }
+
+    /// @param rank the place of the title among those of the field
+    private record Match(String field, int column, boolean isLoose, boolean isEmpty, int rank) {}
+}

@@ -1,0 +1,41 @@
+package com.winemall.spreadsheets;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// A field that an import reads from one column of a file.
+///
+/// @param name what the HTTP API calls the field. A column with this title is the first guess
+/// @param titles the usual titles of its column, the best first. Case, accents, blanks and
+///   punctuation do not count. If no title of a file matches, its titles are compared again without
+///   digits and without what stands in brackets, so that `Price` also finds `Price (EUR)`
+/// @param shape recognises the field's values, for a column that no title finds; null if only
+///   titles count
+public record ImportField(
+        String name, boolean isRequired, List<String> titles, @Nullable Shape shape) {
+
+    /// A file cannot be imported unless a column is chosen for this field. Its cells may be empty.
+    public static ImportField required(String name, String... titles) {
+        return new ImportField(name, true, List.of(titles), null);
+    }
+
+    public static ImportField optional(String name, String... titles) {
+        return new ImportField(name, false, List.of(titles), null);
+    }
+
+    /// Also guesses the only column in which most cells pass the test, whatever its title. This is
+    /// for values that cannot be mistaken, such as email addresses.
+    public ImportField recognisedBy(Predicate<String> test) {
+        return new ImportField(name, isRequired, titles, new Shape(test, true));
+    }
+
+    /// Like [#recognisedBy], but only in a file without titles. This is for numbers, because a
+    /// column of numbers under an unknown title may mean anything.
+    public ImportField recognisedWithoutTitlesBy(Predicate<String> test) {
+        return new ImportField(name, isRequired, titles, new Shape(test, false));
+    }
+
+    /// @param isUnmistakable whether it also counts in a column that has an unknown title
+    public record Shape(Predicate<String> test, boolean isUnmistakable) {}
+}

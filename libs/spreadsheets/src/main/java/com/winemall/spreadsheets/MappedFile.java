@@ -1,0 +1,147 @@
+package com.winemall.spreadsheets;
+
+import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.poi.ss.util.CellReference;
+
+/// A file whose columns are chosen. Its rows give only the cells of those columns, so an import
+/// cannot take a value from any other.
+public final class MappedFile {
+
+    /// The replacement character, which stands for a letter that could not be decoded.
+    static final char LOST_LETTER = '\uFFFD';
+
+    private final ImportLayout layout;
+    private final TitledSheet sheet;
+    private final Map<String, Integer> columns;
+    private final Origin origin;
+
+    /// @param columns of the fields that have one, from 0
+    MappedFile(
+            ImportLayout layout, TitledSheet sheet, Map<String, Integer> columns, Origin origin) {
+        this.layout = layout;
+        this.sheet = sheet;
+        this.columns = columns;
+        this.origin = origin;
+    }
+
+    /// Returns the rows below the titles that have a text in any chosen column.
+    public List<Row> rows() {
+        return sheet.body().stream()
+                .filter(row -> columns.values().stream().anyMatch(it -> !row.cell(it).isEmpty()))
+                .map(Row::new)
+                .toList();
+    }
+
+    /// Also returns the rows that have a text only in other columns, for an import that names them.
+    public List<Row> allRows() {
+        return sheet.body().stream().map(Row::new).toList();
+    }
+
+    /// Whether the field has a column.
+    public boolean has(String field) {
+        return columns.containsKey(field);
+    }
+
+    /// Returns the title of the field's column as the file has it. It is empty if the field has no
+    /// column, or the column has no title.
+    public String title(String field) {
+        return sheet.titles().cell(columns.getOrDefault(field, -1));
+    }
+
+    /// Returns the titles of all columns, by which an import can tell which program wrote the file.
+    public List<String> titles() {
+        return sheet.titles().cells();
+    }
+
+    /// Names the columns that have values and are not read: by their titles, or else by their
+    /// letters.
+    public List<String> columnsLeftOut() {
+        return IntStream.range(0, sheet.width())
+                .filter(it -> !columns.containsValue(it) && sheet.hasValues(it))
+                .mapToObj(it ->
+                        sheet.titles().cell(it).isEmpty()
+                                ? CellReference.convertNumToColString(it)
+                                : sheet.titles().cell(it))
+                .toList();
+    }
+
+    /// @throws ProblemException `INVALID_REQUEST` if a required field has no column, or letters of
+    ///   a chosen cell are lost
+    MappedFile checked() {
+        var missing =
+                layout.fields().stream()
+                        .filter(it -> it.isRequired() && !has(it.name()))
+                        .map(it ->
+                                new InvalidField(
+                                        origin == Origin.CHOSEN ? "columns" : "body",
+                                        "must have a column for "
+                                                + it.name()
+                                                + ": give it that title, or choose it with the parameter columns"))
+                        .toList();
+        if (!missing.isEmpty()) {
+            throw ProblemException.invalid(missing);
+        }
+        if (layout.refusesLostLetters()) {
+            for (var row : rows()) {
+                if (!row.fieldsWithLostLetters().isEmpty()) {
+                    throw FileFault.DAMAGED_TEXT.problemInRow(row.number());
+                }
+            }
+        }
+        return this;
+    }
+
+    ImportLayout layout() {
+        return layout;
+    }
+
+    TitledSheet sheet() {
+        return sheet;
+    }
+
+    Map<String, Integer> columns() {
+        return columns;
+    }
+
+    Origin origin() {
+        return origin;
+    }
+
+    /// Where the columns come from.
+    enum Origin {
+        CHOSEN,
+        REMEMBERED,
+        GUESSED
+    }
+
+    /// A row below the titles.
+    public final class Row {
+
+        private final Sheets.Row cells;
+
+        private Row(Sheets.Row cells) {
+            this.cells = cells;
+        }
+
+        /// Returns the number that a spreadsheet shows for the row, from 1.
+        public int number() {
+            return cells.number();
+        }
+
+        /// Returns an empty text if the cell is empty, or the field has no column.
+        public String get(String field) {
+            return cells.cell(columns.getOrDefault(field, -1));
+        }
+
+        /// Returns the fields whose cells have the replacement character U+FFFD.
+        public List<String> fieldsWithLostLetters() {
+            return columns.keySet().stream()
+                    .filter(it -> get(it).indexOf(LOST_LETTER) >= 0)
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package com.winemall.spreadsheets;
+
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
+
+/// Reads a CSV file, or cells that were copied from a spreadsheet.
+final class TextFile {
+
+    private static final CsvMapper CSV = new CsvMapper();
+
+    /// This much of the file's start decides the separator.
+    private static final int SAMPLE_BYTES = 64 * 1024;
+
+    /// A first line by which a file names its separator for Excel, which does not show it as a row.
+    private static final Pattern DECLARATION = Pattern.compile("(?i)\"?sep=([\\t;,|])\"?\\R");
+
+    private static final Pattern QUOTED_CELL =
+            Pattern.compile("(?m)(?<=^|[\\t;,|])(?:\"[^\"]*+\")++");
+
+    /// Some shops export an HTML table, and call it `.xls`.
+    private static final Pattern MARKUP =
+            Pattern.compile("(?i)\\s*<(\\?xml|!doctype|html|meta|table|head|style)");
+
+    private TextFile() {}
+
+    static List<Sheets.Row> read(byte[] file) throws IOException {
+        var encoding = Encodings.of(file);
+        var start = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), encoding);
+        var sample = start.replace("\uFEFF", "");
+        if (MARKUP.matcher(sample).lookingAt()) {
+            throw FileFault.WEB_PAGE.problem();
+        }
+        if (sample.startsWith("%PDF")
+                || sample.chars().filter(it -> it < '\t').count() * 100 > sample.length()) {
+            throw FileFault.UNREADABLE.problem();
+        }
+        try (var text =
+                new BufferedReader(
+                        new InputStreamReader(new ByteArrayInputStream(file), encoding))) {
+            if (start.startsWith("\uFEFF")) {
+                text.read();
+            }
+            var declaration = DECLARATION.matcher(sample);
+            if (declaration.lookingAt()) {
+                text.readLine();
+                return rows(text, declaration.group(1).charAt(0));
+            }
+            return rows(text, separator(sample));
+        }
+    }
+
+    private static List<Sheets.Row> rows(Reader text, char separator) {
+        var cells = new Cells();
+        int row = 0;
+        try (var lines =
+                CSV.readerFor(String[].class)
+                        .with(CsvReadFeature.WRAP_AS_ARRAY)
+                        .with(CsvSchema.emptySchema().withColumnSeparator(separator))
+                        .<String[]>readValues(text)) {
+            for (; lines.hasNextValue(); row++) {
+                var line = lines.nextValue();
+                for (int column = 0; column < line.length; column++) {
+                    cells.put(row, column, line[column]);
+                }
+            }
+        } catch (JacksonException _) {
+            throw FileFault.OPEN_QUOTE.problemInRow(row + 1);
+        }
+        return cells.rows();
+    }
+
+    /// The first line alone does not tell the separator, because it may be a heading. Nor does the
+    /// total count, because addresses and decimals contain commas. Tabs hardly occur in a text, so
+    /// they win if the first line or half of the lines have one.
+    private static char separator(String sample) {
+        var lines =
+                QUOTED_CELL
+                        .matcher(sample)
+                        .replaceAll("x")
+                        .lines()
+                        .filter(it -> !it.isBlank())
+                        .map(String::strip)
+                        .toList();
+        if (lines.isEmpty()
+                || lines.getFirst().contains("\t")
+                || lines.stream().filter(it -> it.contains("\t")).count() * 2 >= lines.size()) {
+            return '\t';
+        }
+        return Stream.of('\t', ';', ',', '|')
+                .max(Comparator.comparingLong(it -> regularCells(lines, it)))
+                .orElseThrow();
+    }
+
+    /// Counts the separators in the largest group of lines that have equally many of them.
+    private static long regularCells(List<String> lines, char separator) {
+        return lines.stream()
+                .map(line -> line.chars().filter(it -> it == separator).count())
+                .filter(count -> count > 0)
+                .collect(Collectors.groupingBy(count -> count, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(
+                        Map.Entry.<Long, Long>comparingByValue()
+                                .thenComparing(Map.Entry.comparingByKey()))
+                .map(it -> it.getKey() * it.getValue())
+                .orElse(0L);
+    }
+}

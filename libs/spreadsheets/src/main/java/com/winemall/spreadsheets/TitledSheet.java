@@ -1,0 +1,44 @@
+package com.winemall.spreadsheets;
+
+import com.winemall.starter.secret.Sha256;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// The rows of a file, divided into its titles and the rows below them.
+///
+/// @param titles has the number 0 and no cells if the file has no titles
+/// @param width the number of columns
+record TitledSheet(Sheets.Row titles, List<Sheets.Row> body, int width) {
+
+    /// The titles are looked for in this many rows, because a heading may stand above them.
+    static final int TOP_ROWS = 30;
+
+    static final Sheets.Row NO_TITLES = new Sheets.Row(0, List.of());
+
+    static TitledSheet of(List<Sheets.Row> rows, Sheets.Row titles) {
+        var body = rows.stream().filter(it -> it.number() > titles.number()).toList();
+        int width = body.stream().mapToInt(it -> it.cells().size()).max().orElse(0);
+        return new TitledSheet(titles, body, Math.max(width, titles.cells().size()));
+    }
+
+    boolean hasTitles() {
+        return titles.number() > 0;
+    }
+
+    /// Returns the cells of a column that are not empty.
+    Stream<String> values(int column) {
+        return body.stream().map(it -> it.cell(column)).filter(it -> !it.isEmpty());
+    }
+
+    boolean hasValues(int column) {
+        return values(column).findAny().isPresent();
+    }
+
+    /// Returns a key that is equal for rows with the same titles in the same order.
+    static String fingerprint(Sheets.Row titles) {
+        return HexFormat.of()
+                .formatHex(Sha256.of(String.join("\t", titles.cells()).toLowerCase(Locale.ROOT)));
+    }
+}

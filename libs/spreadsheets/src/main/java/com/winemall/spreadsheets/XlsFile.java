@@ -1,0 +1,121 @@
+package com.winemall.spreadsheets;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.apache.poi.hssf.eventusermodel.FormatTrackingHSSFListener;
+import org.apache.poi.hssf.eventusermodel.HSSFEventFactory;
+import org.apache.poi.hssf.eventusermodel.HSSFListener;
+import org.apache.poi.hssf.eventusermodel.HSSFRequest;
+import org.apache.poi.hssf.record.BOFRecord;
+import org.apache.poi.hssf.record.BoolErrRecord;
+import org.apache.poi.hssf.record.CellValueRecordInterface;
+import org.apache.poi.hssf.record.DateWindow1904Record;
+import org.apache.poi.hssf.record.FormulaRecord;
+import org.apache.poi.hssf.record.LabelRecord;
+import org.apache.poi.hssf.record.LabelSSTRecord;
+import org.apache.poi.hssf.record.NumberRecord;
+import org.apache.poi.hssf.record.SSTRecord;
+import org.apache.poi.hssf.record.StringRecord;
+import org.apache.poi.poifs.crypt.Decryptor;
+import org.apache.poi.poifs.filesystem.POIFSFileSystem;
+import org.apache.poi.ss.usermodel.CellType;
+import org.apache.poi.ss.usermodel.FormulaError;
+import org.jspecify.annotations.Nullable;
+
+/// Reads an `.xls` file record by record, so that POI creates no object for each of its cells.
+final class XlsFile implements HSSFListener {
+
+    /// POI holds a copy of the file and all its texts, which together take about five times its
+    /// size.
+    private static final int BYTES_MAX = 8 * 1024 * 1024;
+
+    private final Cells cells = new Cells();
+    private final FormatTrackingHSSFListener formats =
+            new FormatTrackingHSSFListener(this, Locale.ROOT);
+    private SSTRecord sharedTexts = new SSTRecord();
+    private boolean countsFrom1904;
+    private boolean isPastFirstSheet;
+
+    /// The text that a formula returns is in the record after it.
+    private @Nullable FormulaRecord lastFormula;
+
+    private XlsFile() {}
+
+    static List<Sheets.Row> read(byte[] file) throws IOException {
+        if (file.length > BYTES_MAX) {
+            throw FileFault.TOO_LARGE.problem();
+        }
+        try (var container = new POIFSFileSystem(new ByteArrayInputStream(file))) {
+            // An .xlsx file with a password is wrapped in the container of the old format.
+            if (container.getRoot().hasEntryCaseInsensitive(Decryptor.DEFAULT_POIFS_ENTRY)) {
+                throw FileFault.PASSWORD.problem();
+            }
+            var workbook = new XlsFile();
+            var request = new HSSFRequest();
+            request.addListenerForAllRecords(workbook.formats);
+            new HSSFEventFactory().processWorkbookEvents(request, container);
+            return workbook.cells.rows();
+        }
+    }
+
+    @Override
+    public void processRecord(org.apache.poi.hssf.record.Record record) {
+        if (isPastFirstSheet) {
+            return;
+        }
+        switch (record) {
+            case BOFRecord _ -> isPastFirstSheet = !cells.isEmpty();
+            case DateWindow1904Record dates -> countsFrom1904 = dates.getWindowing() == 1;
+            case SSTRecord texts -> sharedTexts = texts;
+            case LabelSSTRecord cell ->
+                    put(cell, sharedTexts.getString(cell.getSSTIndex()).getString());
+            case LabelRecord cell -> put(cell, cell.getValue());
+            case NumberRecord cell -> putNumber(cell, cell.getValue());
+            case BoolErrRecord cell ->
+                    put(
+                            cell,
+                            cell.isBoolean()
+                                    ? truth(cell.getBooleanValue())
+                                    : error(cell.getErrorValue()));
+            case FormulaRecord cell -> putResult(cell);
+            case StringRecord text when lastFormula != null -> put(lastFormula, text.getString());
+            default -> {}
+        }
+    }
+
+    private void putResult(FormulaRecord cell) {
+        lastFormula = cell;
+        var type = cell.getCachedResultType();
+        if (type == CellType.NUMERIC) {
+            putNumber(cell, cell.getValue());
+        } else if (type == CellType.BOOLEAN) {
+            put(cell, truth(cell.getCachedBooleanValue()));
+        } else if (type == CellType.ERROR) {
+            put(cell, error(cell.getCachedErrorValue()));
+        }
+    }
+
+    private void putNumber(CellValueRecordInterface cell, double value) {
+        put(
+                cell,
+                CellNumbers.text(
+                        value,
+                        formats.getFormatIndex(cell),
+                        formats.getFormatString(cell),
+                        countsFrom1904));
+    }
+
+    private void put(CellValueRecordInterface cell, String text) {
+        cells.put(cell.getRow(), cell.getColumn(), text);
+    }
+
+    private static String truth(boolean value) {
+        return value ? "TRUE" : "FALSE";
+    }
+
+    private static String error(int code) {
+        return FormulaError.forInt(code).getString();
+    }
+}

@@ -1,0 +1,114 @@
+package com.winemall.spreadsheets;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.starter.web.ProblemException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ColumnMappingTest {
+
+    private static final ImportLayout LIST =
+            ImportLayout.of(
+                    "list",
+                    ImportField.required("email", "Email address", "이메일")
+                            .recognisedBy(it -> it.contains("@")),
+                    ImportField.optional("bottles", "Quantité", "수량", "Qty")
+                            .recognisedWithoutTitlesBy(it -> it.matches("\\d+")));
+
+    @Test
+    void the_titles_are_found_below_a_heading_and_the_other_columns_are_named() {
+        var file =
+                read(
+                        "Bottles\n\nGrade,E-MAIL ADDRESS,quantite (75 cl),Empty,\n2,kim@example.com,6,,x\nTotal",
+                        ColumnChoice.NONE);
+
+        assertThat(file.rows())
+                .map(it -> it.number() + " " + it.get("email") + " " + it.get("bottles"))
+                .containsExactly("4 kim@example.com 6");
+        assertThat(file.columnsLeftOut()).containsExactly("Grade", "E");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "연락처,등급/kim@example.com,2|''",
+                "email,Bottles 2026,Rating/kim@example.com,,2|''",
+                "email,Bottles 2025,Bottles 2026/kim@example.com,1,2|''",
+                "email,수량,Qty/kim@example.com,,2|2",
+                "email,Qty,수량/kim@example.com,1,2|2",
+                "kim@example.com,2|2",
+                "kim@example.com,2,3|''"
+            })
+    void a_number_is_guessed_only_where_it_cannot_mean_something_else(String text, String bottles) {
+        var row = read(text.replace('/', '\n'), ColumnChoice.NONE).rows().getFirst();
+
+        assertThat(row.get("email")).isEqualTo("kim@example.com");
+        assertThat(row.get("bottles")).isEqualTo(bottles);
+    }
+
+    @Test
+    void a_choice_wins_over_a_remembered_one_which_wins_over_a_guess() {
+        var rows = Sheets.read("Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));
+        var remembered =
+                Map.of(TitledSheet.fingerprint(rows.get(1)), "email:1,bottles:3,removedField:2");
+
+        var chosen =
+                ColumnMapping.map(LIST, rows, new ColumnChoice(2, "email:1,bottles:4"), remembered);
+        var again = ColumnMapping.map(LIST, rows, ColumnChoice.NONE, remembered);
+
+        assertThat(chosen.rows().getFirst().get("bottles")).isEqualTo("3");
+        assertThat(again.rows().getFirst().get("bottles")).isEqualTo("2");
+        assertThat(again.columnsLeftOut()).containsExactly("Qty", "B");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1|bottles:2",
+                "1|email:3",
+                "1|email:1,price:2",
+                "1|email:1,email:2",
+                "1|email",
+                "7|email:1"
+            })
+    void a_choice_that_does_not_fit_is_refused(int titleRow, String columns) {
+        assertThatThrownBy(
+                        () -> read("a,b\nkim@example.com,1", new ColumnChoice(titleRow, columns)))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void lost_letters_count_only_in_chosen_columns() {
+        var text = "email,note\nkim@example.com,Ch\uFFFDteau";
+        var note = new ColumnChoice(1, "email:2");
+
+        assertThat(read(text, ColumnChoice.NONE).rows()).hasSize(1);
+        assertThatThrownBy(() -> read(text, note))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        it ->
+                                assertThat(it.members())
+                                        .containsEntry("fileFault", "DAMAGED_TEXT")
+                                        .containsEntry("fileRow", 2));
+        assertThat(
+                        ColumnMapping.read(
+                                        LIST.checkingLostLettersByRow(),
+                                        Sheets.read(text.getBytes(UTF_8)),
+                                        note)
+                                .rows()
+                                .getFirst()
+                                .fieldsWithLostLetters())
+                .containsExactly("email");
+    }
+
+    private static MappedFile read(String text, ColumnChoice choice) {
+        return ColumnMapping.read(LIST, Sheets.read(text.getBytes(UTF_8)), choice);
+    }
+}

@@ -1,0 +1,22 @@
+package com.winemall.notification.announcement;
+
+import com.winemall.starter.audit.Invariant;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// What the audit checks about announcements.
+@Configuration(proxyBeanMethods = false)
+class AnnouncementAudit {
+
+    /// An announcement cannot begin while order-service or product-service does not answer.
+    @Bean
+    Invariant announcementsBegin() {
+        return new Invariant(
+                "every scheduled announcement begins at its time (grace 300 s)",
+                """
+                select id || ' since ' || send_at
+                from announcement
+                where status = 'SCHEDULED' and send_at < now() - interval '5 minutes'
+                """);
+    }
+}

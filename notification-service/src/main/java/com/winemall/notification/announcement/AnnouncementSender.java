@@ -1,0 +1,154 @@
+package com.winemall.notification.announcement;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.announcement.Announcement.Progress;
+import com.winemall.notification.announcement.Announcement.Status;
+import com.winemall.notification.announcement.Announcement.StopReason;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.Mails;
+import com.winemall.starter.timer.LeasedCalls;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Sends announcements in steps. A step reads the sale and the wines again, writes the next mails,
+/// and counts what has become of the earlier ones.
+///
+/// The mails of a step and the position in the audience are stored in one commit, and a mail is
+/// unique for its cause and customer. So a step that is repeated after a crash, or that two
+/// instances take, writes no second mail.
+@Component
+class AnnouncementSender extends LeasedCalls<AnnouncementId> {
+
+    private static final Logger log = LoggerFactory.getLogger(AnnouncementSender.class);
+
+    private static final int MAILS_PER_STEP = 1_000;
+    private static final int STEPS_AT_ONCE = 4;
+    private static final Duration LEASE = Duration.ofSeconds(30);
+
+    /// The time between two steps once all mails are written.
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
+
+    private final Announcements announcements;
+    private final Contents contents;
+    private final Audience audience;
+    private final Mails mails;
+    private final MailQueries queries;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    AnnouncementSender(
+            Announcements announcements,
+            Contents contents,
+            Audience audience,
+            Mails mails,
+            MailQueries queries,
+            TransactionOperations transaction,
+            Clock clock) {
+        super("announcements", STEPS_AT_ONCE, LEASE, clock);
+        this.announcements = announcements;
+        this.contents = contents;
+        this.audience = audience;
+        this.mails = mails;
+        this.queries = queries;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    @Override
+    protected List<AnnouncementId> lease(Instant now, Instant until, int max) {
+        return announcements.lease(now, until, max);
+    }
+
+    @Override
+    protected Object idOf(AnnouncementId id) {
+        return id;
+    }
+
+    @Override
+    protected void call(AnnouncementId id) {
+        announcements.find(id).ifPresent(this::step);
+    }
+
+    private void step(Announcement seen) {
+        var content =
+                seen.status() == Status.STOPPED ? null : contents.of(seen.draft()).orElse(null);
+        // Staff may have changed the announcement while its content was looked up.
+        transaction.executeWithoutResult(_ ->
+                announcements
+                        .lock(seen.id())
+                        .filter(it ->
+                                it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))
+                        .ifPresent(locked ->
+                                store(
+                                        locked,
+                                        content == null || locked.status() == Status.STOPPED
+                                                ? withdraw(locked)
+                                                : send(locked, content))));
+    }
+
+    private Announcement send(Announcement announcement, MailContent.Announcement content) {
+        var before = announcement.progress();
+        var cause = announcement.id().cause();
+        if (before.content() != null && !before.content().equals(content)) {
+            // The release was moved, or a price was changed.
+            mails.rewrite(cause, content);
+        }
+        var customers =
+                before.allWritten()
+                        ? List.<CustomerId>of()
+                        : audience.next(
+                                announcement.draft().groupId(),
+                                before.writtenUntil(),
+                                MAILS_PER_STEP);
+        mails.write(
+                customers.stream()
+                        .map(it ->
+                                new Mail(
+                                        mails.newId(),
+                                        cause,
+                                        null,
+                                        new Addressee.Customer(it),
+                                        content))
+                        .toList());
+        boolean allWritten = customers.size() < MAILS_PER_STEP;
+        var last = customers.isEmpty() ? before.writtenUntil() : customers.getLast().value();
+        return announcement.after(
+                new Progress(content, last, allWritten, queries.delivery(cause)),
+                clock.instant().plus(allWritten ? WATCH_INTERVAL : Duration.ZERO));
+    }
+
+    /// A mail that is with the provider cannot be withdrawn. If the provider postpones it, the next
+    /// step withdraws it.
+    private Announcement withdraw(Announcement announcement) {
+        var now = clock.instant();
+        var cause = announcement.id().cause();
+        mails.withdrawAll(cause);
+        var stopped =
+                announcement.status() == Status.STOPPED
+                        ? announcement
+                        : announcement.stopped(
+                                StopReason.NOTHING_TO_ANNOUNCE, announcement.changedBy(), now);
+        return stopped.after(
+                stopped.progress().with(queries.delivery(cause)), now.plus(WATCH_INTERVAL));
+    }
+
+    private void store(Announcement before, Announcement after) {
+        announcements.store(after);
+        if (after.status() != before.status()) {
+            log.atInfo()
+                    .addKeyValue("announcementId", after.id())
+                    .addKeyValue("from", before.status())
+                    .addKeyValue("to", after.status())
+                    .log("announcement status changed");
+        }
+    }
+}

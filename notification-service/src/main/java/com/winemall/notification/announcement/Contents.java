@@ -1,0 +1,78 @@
+package com.winemall.notification.announcement;
+
+import com.winemall.contracts.EventId;
+import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.lookup.Sale;
+import com.winemall.notification.lookup.Wine;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailContent.Announcement.AnnouncedSale;
+import com.winemall.starter.web.ProblemException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Turns a draft into the content of a mail, with the times and prices that hold now.
+@Component
+class Contents {
+
+    private final Lookups lookups;
+
+    Contents(Lookups lookups) {
+        this.lookups = lookups;
+    }
+
+    /// Leaves out wines that are off sale. Do not call this in a transaction, because it calls
+    /// other services.
+    ///
+    /// @return empty if the sale is over or was deleted, or if no wine is left
+    /// @throws ProblemException if a service does not answer
+    Optional<MailContent.Announcement> of(Draft draft) {
+        if (draft.eventId() != null) {
+            return lookups.sale(new EventId(draft.eventId()))
+                    .filter(sale -> !sale.over())
+                    .flatMap(sale ->
+                            lookups.wine(sale.productId())
+                                    .map(wine ->
+                                            content(
+                                                    draft,
+                                                    List.of(sale.shown(wine)),
+                                                    announced(sale))));
+        }
+        var wines =
+                draft.wines().stream()
+                        .flatMap(id -> lookups.wine(id).stream())
+                        .filter(Wine::forSale)
+                        .map(wine -> wine.shownAt(wine.price()))
+                        .toList();
+        return wines.isEmpty() ? Optional.empty() : Optional.of(content(draft, wines, null));
+    }
+
+    /// Like [#of], for a request of staff.
+    ///
+    /// @throws ProblemException `NOTHING_TO_ANNOUNCE`
+    MailContent.Announcement require(Draft draft) {
+        return of(draft)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                NotificationProblem.NOTHING_TO_ANNOUNCE,
+                                "Choose a sale that is planned or open, or wines that are on sale"));
+    }
+
+    private static AnnouncedSale announced(Sale sale) {
+        return new AnnouncedSale(
+                sale.id(),
+                sale.release(),
+                sale.firstOpening(),
+                sale.openings().size() > 1 ? sale.lastOpening() : null,
+                sale.endsAt(),
+                sale.limits());
+    }
+
+    private static MailContent.Announcement content(
+            Draft draft, List<MailContent.ShownWine> wines, @Nullable AnnouncedSale sale) {
+        return new MailContent.Announcement(
+                draft.subject().text(), draft.message().text(), wines, sale, false);
+    }
+}

@@ -1,0 +1,213 @@
+package com.winemall.notification.announcement;
+
+import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.MailTexts;
+import com.winemall.notification.mail.Mails;
+import com.winemall.settings.ShopUrl;
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.idempotency.Idempotency;
+import com.winemall.starter.idempotency.TakesIdempotencyKey;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Email;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets administrators write an announcement, and see and test its mail.
+@Tag(name = "Announcement")
+@RestController
+@RequestMapping("/api/announcements")
+class DraftController {
+
+    private final Announcements announcements;
+    private final Contents contents;
+    private final MailTexts texts;
+    private final Mails mails;
+    private final Idempotency idempotency;
+    private final TransactionOperations transaction;
+    private final FreshIds ids;
+    private final ShopUrl url;
+
+    DraftController(
+            Announcements announcements,
+            Contents contents,
+            MailTexts texts,
+            Mails mails,
+            Idempotency idempotency,
+            TransactionOperations transaction,
+            FreshIds ids,
+            ShopUrl url) {
+        this.announcements = announcements;
+        this.contents = contents;
+        this.texts = texts;
+        this.mails = mails;
+        this.idempotency = idempotency;
+        this.transaction = transaction;
+        this.ids = ids;
+        this.url = url;
+    }
+
+    @Operation(summary = "List the announcements")
+    @GetMapping
+    PageOf<AnnouncementView> list(@Valid Paging paging) {
+        return PageOf.of(announcements.page(paging), paging, announcements::count)
+                .map(AnnouncementView::of);
+    }
+
+    @Operation(summary = "Get an announcement")
+    @GetMapping("/{id}")
+    AnnouncementView one(@PathVariable UUID id) {
+        return AnnouncementView.of(found(id));
+    }
+
+    @Operation(summary = "Write the draft of an announcement")
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = AnnouncementView.class)))
+    ResponseEntity<?> create(
+            Caller caller, HttpServletRequest request, @Valid @RequestBody Draft body) {
+        requireValid(body);
+        return idempotency.once(
+                caller,
+                request,
+                body,
+                () -> {
+                    var created =
+                            announcements.store(
+                                    Announcement.drafted(
+                                            new AnnouncementId(ids.next()), body, caller.name()));
+                    return ResponseEntity.created(URI.create("/api/announcements/" + created.id()))
+                            .body(AnnouncementView.of(created));
+                });
+    }
+
+    @Operation(summary = "Replace the draft of an announcement")
+    @PutMapping("/{id}")
+    AnnouncementView replace(@PathVariable UUID id, Caller caller, @Valid @RequestBody Draft body) {
+        requireValid(body);
+        return AnnouncementView.of(
+                transaction.execute(_ ->
+                        announcements.store(
+                                Announcement.drafted(lockDraft(id), body, caller.name()))));
+    }
+
+    @Operation(summary = "Delete the draft of an announcement")
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void delete(@PathVariable UUID id) {
+        transaction.executeWithoutResult(_ -> announcements.delete(lockDraft(id)));
+    }
+
+    /// Once the sending has begun, this shows the mail that the customers got.
+    @Operation(summary = "Get the mail of an announcement")
+    @GetMapping("/{id}/preview")
+    MailTexts.MailPreview preview(@PathVariable UUID id, @RequestParam MailLanguage language) {
+        return texts.preview(content(id), language);
+    }
+
+    /// The console shows this document in a frame, because its own Content-Security-Policy forbids
+    /// the inline styles of mails.
+    @Operation(summary = "Get the mail of an announcement as an HTML document")
+    @GetMapping("/{id}/mail")
+    @ApiResponse(
+            responseCode = "200",
+            content =
+                    @Content(
+                            mediaType = MediaType.TEXT_HTML_VALUE,
+                            schema = @Schema(type = "string")))
+    ResponseEntity<String> mail(@PathVariable UUID id, @RequestParam MailLanguage language) {
+        return ResponseEntity.ok()
+                .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))
+                .header(
+                        "Content-Security-Policy",
+                        "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src %s; frame-ancestors 'self'"
+                                .formatted(url.base()))
+                .body(texts.preview(content(id), language).html());
+    }
+
+    @Operation(summary = "Send an announcement to one address as a test")
+    @PostMapping("/{id}/tests")
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    void test(@PathVariable UUID id, @Valid @RequestBody NewAnnouncementTest body) {
+        var content = content(id).asTest();
+        var mail = mails.newId();
+        mails.write(
+                List.of(
+                        new Mail(
+                                mail,
+                                id + "/test/" + mail,
+                                null,
+                                new Addressee.Address(body.address(), body.language()),
+                                content)));
+    }
+
+    private void requireValid(Draft draft) {
+        draft.requireComplete();
+        contents.require(draft);
+    }
+
+    private MailContent.Announcement content(UUID id) {
+        var announcement = found(id);
+        return Objects.requireNonNullElseGet(
+                announcement.progress().content(), () -> contents.require(announcement.draft()));
+    }
+
+    private Announcement found(UUID id) {
+        return announcements.find(new AnnouncementId(id)).orElseThrow(() -> notFound(id));
+    }
+
+    private AnnouncementId lockDraft(UUID id) {
+        var announcement =
+                announcements.lock(new AnnouncementId(id)).orElseThrow(() -> notFound(id));
+        if (announcement.status() != Announcement.Status.DRAFT) {
+            throw new ProblemException(
+                    NotificationProblem.ANNOUNCEMENT_NOT_DRAFT,
+                    "An announcement in status %s cannot be changed"
+                            .formatted(announcement.status()));
+        }
+        return announcement.id();
+    }
+
+    static ProblemException notFound(UUID id) {
+        return new ProblemException(CommonProblem.NOT_FOUND, "There is no announcement " + id);
+    }
+
+    record NewAnnouncementTest(
+            @NotBlank @Email @Size(max = 254) String address, @NotNull MailLanguage language) {}
+}

@@ -1,0 +1,163 @@
+package com.winemall.notification.announcement;
+
+import static com.winemall.notification.announcement.DraftController.notFound;
+
+import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.announcement.Announcement.StopReason;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets administrators send an announcement now or later, and stop it.
+@Tag(name = "Announcement")
+@RestController
+@RequestMapping("/api/announcements/{id}")
+class SendingController {
+
+    private static final Logger log = LoggerFactory.getLogger(SendingController.class);
+    private static final Duration AHEAD_MAX = Duration.ofDays(366);
+
+    private final Announcements announcements;
+    private final Contents contents;
+    private final Estimates estimates;
+    private final CurrentSettings shop;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    SendingController(
+            Announcements announcements,
+            Contents contents,
+            Estimates estimates,
+            CurrentSettings shop,
+            TransactionOperations transaction,
+            Clock clock) {
+        this.announcements = announcements;
+        this.contents = contents;
+        this.estimates = estimates;
+        this.shop = shop;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Find out who would get an announcement, and how long that would take")
+    @GetMapping("/estimate")
+    Estimates.Estimate estimate(
+            @PathVariable UUID id, @RequestParam(required = false) @Nullable Instant sendAt) {
+        var announcement = found(id);
+        return estimates.of(
+                announcement, contents.require(announcement.draft()), beginning(sendAt));
+    }
+
+    /// A request that is repeated after the sending has begun changes nothing.
+    @Operation(summary = "Send an announcement now or later")
+    @PutMapping("/sending")
+    AnnouncementView send(@PathVariable UUID id, Caller caller, @Valid @RequestBody Sending body) {
+        var at = beginning(body.sendAt());
+        var seen = found(id);
+        if (!seen.hasBegun()) {
+            requireSendable(seen.draft(), at);
+        }
+        return change(
+                id,
+                caller,
+                locked ->
+                        switch (locked.status()) {
+                            case DRAFT, SCHEDULED -> locked.scheduled(at, caller.name());
+                            case SENDING, SENT -> locked;
+                            case STOPPED ->
+                                    throw new ProblemException(
+                                            NotificationProblem.ANNOUNCEMENT_NOT_DRAFT,
+                                            "A stopped announcement cannot be sent again; write a new one");
+                        });
+    }
+
+    /// An announcement that has not begun becomes a draft again.
+    @Operation(summary = "Stop an announcement")
+    @DeleteMapping("/sending")
+    AnnouncementView stop(@PathVariable UUID id, Caller caller) {
+        return change(
+                id,
+                caller,
+                locked ->
+                        switch (locked.status()) {
+                            case SCHEDULED ->
+                                    Announcement.drafted(
+                                            locked.id(), locked.draft(), caller.name());
+                            case SENDING ->
+                                    locked.stopped(
+                                            StopReason.STAFF, caller.name(), clock.instant());
+                            case DRAFT, SENT, STOPPED -> locked;
+                        });
+    }
+
+    /// Advertising has to name its sender and how to reach the sender (Network Act, article 50(4)).
+    private void requireSendable(Draft draft, Instant at) {
+        var settings = shop.get();
+        var missing = settings.merchant().missing(settings.law());
+        if (!missing.isEmpty()) {
+            throw new ProblemException(
+                    NotificationProblem.SELLER_INCOMPLETE,
+                    "Enter these in the shop's settings first: " + String.join(", ", missing));
+        }
+        var sale = contents.require(draft).sale();
+        if (sale != null && !at.isBefore(sale.endsAt())) {
+            throw ProblemException.invalid("sendAt", "must be before the end of the sale");
+        }
+    }
+
+    /// A time that is absent or has passed means now.
+    private Instant beginning(@Nullable Instant wanted) {
+        var now = clock.instant();
+        if (wanted != null && wanted.isAfter(now.plus(AHEAD_MAX))) {
+            throw ProblemException.invalid("sendAt", "must be within a year");
+        }
+        return wanted == null || wanted.isBefore(now) ? now : wanted.truncatedTo(ChronoUnit.MICROS);
+    }
+
+    private AnnouncementView change(UUID id, Caller caller, UnaryOperator<Announcement> rule) {
+        var changed =
+                transaction.execute(_ ->
+                        announcements.store(
+                                rule.apply(
+                                        announcements
+                                                .lock(new AnnouncementId(id))
+                                                .orElseThrow(() -> notFound(id)))));
+        log.atInfo()
+                .addKeyValue("announcementId", id)
+                .addKeyValue("callerId", caller.id())
+                .addKeyValue("status", changed.status())
+                .log("announcement scheduled or stopped by staff");
+        return AnnouncementView.of(changed);
+    }
+
+    private Announcement found(UUID id) {
+        return announcements.find(new AnnouncementId(id)).orElseThrow(() -> notFound(id));
+    }
+
+    /// @param sendAt absent for now
+    @Schema(name = "AnnouncementSending")
+    record Sending(@Nullable Instant sendAt) implements StrictBody {}
+}

@@ -1,0 +1,45 @@
+package com.winemall.notification.customer;
+
+import com.winemall.starter.audit.AuditFacts;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// The copies of customers, which the audit of the whole shop compares with the members.
+@Configuration(proxyBeanMethods = false)
+class CustomerAudit {
+
+    /// `PROFILE` has a hash that `MemberAudit` of user-service computes in the same way.
+    @Bean
+    AuditFacts customerProfiles() {
+        return new AuditFacts(
+                "customers",
+                """
+                select id, version,
+                       case when has_left then array['DELETION'] else array_remove(array[
+                           'ACCOUNT',
+                           'PROFILE ' || left(encode(sha256(convert_to(concat_ws(
+                               ' ', email, name, lower(locale), groups,
+                               advertising_consent_at is not null), 'UTF8')), 'hex'), 16),
+                           (select kind from mail
+                            where cause = customer.id::text and kind = 'BECAME_VIP' limit 1)], null)
+                       end as items
+                from customer
+                where id > :after and (:all or id = any(:ids::uuid[]))
+                order by id
+                limit :limit
+                """);
+    }
+
+    @Bean
+    AuditFacts customersWithAddress() {
+        return new AuditFacts(
+                "customers-with-address",
+                """
+                select id, version, array['ACCOUNT'] as items
+                from customer
+                where id > :after and (:all or id = any(:ids::uuid[])) and not has_left
+                order by id
+                limit :limit
+                """);
+    }
+}

@@ -1,0 +1,84 @@
+package com.winemall.notification.lookup;
+
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.tokens.Grade;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A release or an allocation, as order-service describes it.
+///
+/// @param price of one unit in minor units; absent for the wine's list price
+/// @param openings the earliest first; the last one is for all customers
+/// @param lottery how long before an opening the lottery takes entries
+/// @param confirmedBefore if present, the release admits accounts that were confirmed before then
+/// @param boughtBefore if true, the release admits customers who have bought before
+/// @param over true if it has ended, was closed or was called off
+/// @param calledOff the merchant's message, if the sale was cancelled
+public record Sale(
+        EventId id,
+        boolean release,
+        String name,
+        ProductId productId,
+        @Nullable Long price,
+        List<Opening> openings,
+        Instant endsAt,
+        Duration lottery,
+        @Nullable Instant confirmedBefore,
+        boolean boughtBefore,
+        boolean over,
+        @Nullable String calledOff) {
+
+    public Sale {
+        openings = List.copyOf(openings);
+    }
+
+    public Instant firstOpening() {
+        return openings.getFirst().at();
+    }
+
+    /// Returns when the sale opens to all customers.
+    public Instant lastOpening() {
+        return openings.getLast().at();
+    }
+
+    /// Returns the first opening after a given time at which such a customer can enter. If there is
+    /// none, it returns the last opening.
+    public Opening openingFor(Grade grade, Set<UUID> groups, Instant after) {
+        return openings.stream()
+                .filter(it -> it.includes(grade, groups) && it.at().isAfter(after))
+                .findFirst()
+                .orElse(openings.getLast());
+    }
+
+    /// Returns null if the release admits every account.
+    public MailContent.@Nullable AccountLimits limits() {
+        return confirmedBefore == null && !boughtBefore
+                ? null
+                : new MailContent.AccountLimits(confirmedBefore, boughtBefore);
+    }
+
+    /// Returns the sale's wine as a mail shows it, at the price of the sale.
+    public MailContent.ShownWine shown(Wine wine) {
+        return wine.shownAt(Objects.requireNonNullElse(price, wine.price()));
+    }
+
+    /// The time from which a tier of customers can enter.
+    ///
+    /// @param blocked true if the sale will take no entries at that time, because it lacks units or
+    ///   the shop is closed
+    public record Opening(
+            @Nullable Grade grade, @Nullable UUID groupId, Instant at, boolean blocked) {
+
+        boolean includes(Grade customer, Set<UUID> groups) {
+            return (grade == null || grade == customer)
+                    && (groupId == null || groups.contains(groupId));
+        }
+    }
+}

@@ -1,0 +1,6 @@
+/// Reads sales and wines from the services that own them, at the moment when a reminder or an
+/// announcement is written (ADR 67).
+@NullMarked
+package com.winemall.notification.lookup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package com.winemall.notification.reminder;
+
+import com.winemall.contracts.EventId;
+import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.lookup.Sale;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The caller's reminders of releases.
+@Tag(name = "ReleaseReminder")
+@RestController
+class ReminderController {
+
+    private static final String PATH = "/api/events/{id}/reminder";
+
+    private final Reminders reminders;
+    private final Lookups lookups;
+    private final Clock clock;
+
+    ReminderController(Reminders reminders, Lookups lookups, Clock clock) {
+        this.reminders = reminders;
+        this.lookups = lookups;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "List the releases that the customer will be reminded of")
+    @GetMapping("/api/release-reminders")
+    List<RemindedRelease> all(Caller caller) {
+        return reminders.requestedBy(caller.id(), clock.instant()).stream()
+                .map(RemindedRelease::new)
+                .toList();
+    }
+
+    /// Only the first request for a release asks order-service about it.
+    @Operation(summary = "Ask for a mail shortly before a release opens")
+    @PutMapping(PATH)
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void request(@PathVariable UUID id, Caller caller) {
+        var releaseId = new EventId(id);
+        var now = clock.instant();
+        if (reminders.request(releaseId, caller.id(), caller.grade(), now)) {
+            return;
+        }
+        var release =
+                lookups.sale(releaseId)
+                        .filter(Sale::release)
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        NotificationProblem.EVENT_NOT_FOUND,
+                                        "There is no release " + id));
+        if (release.over() || !now.isBefore(release.lastOpening())) {
+            throw new ProblemException(
+                    NotificationProblem.RELEASE_NOT_PLANNED,
+                    "A reminder can be requested only before the release opens");
+        }
+        reminders.watch(release);
+        reminders.request(releaseId, caller.id(), caller.grade(), now);
+    }
+
+    @Operation(summary = "Cancel the reminder of a release")
+    @DeleteMapping(PATH)
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void cancel(@PathVariable UUID id, Caller caller) {
+        reminders.cancel(new EventId(id), caller.id());
+    }
+
+    record RemindedRelease(EventId eventId) {}
+}

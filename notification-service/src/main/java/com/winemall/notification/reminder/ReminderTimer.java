@@ -1,0 +1,167 @@
+package com.winemall.notification.reminder;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.lookup.Sale;
+import com.winemall.notification.lookup.Wine;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.mail.Mails;
+import com.winemall.notification.reminder.ReminderPlan.Interested;
+import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.notification.reminder.Reminders.Watched;
+import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Compares the reminders with the releases that order-service has now. A reminder is written only
+/// shortly before it is sent, so it follows a release that was moved without any message about the
+/// move. All instances run this timer, and repeating a run writes no second mail.
+@Component
+public class ReminderTimer {
+
+    private static final Logger log = LoggerFactory.getLogger(ReminderTimer.class);
+
+    private final Reminders reminders;
+    private final Lookups lookups;
+    private final Mails mails;
+    private final MailSettings settings;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    ReminderTimer(
+            Reminders reminders,
+            Lookups lookups,
+            Mails mails,
+            MailSettings settings,
+            TransactionOperations transaction,
+            Clock clock) {
+        this.reminders = reminders;
+        this.lookups = lookups;
+        this.mails = mails;
+        this.settings = settings;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    @Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
+    public void run() {
+        if (!reminders.isAnyWanted()) {
+            return;
+        }
+        try {
+            var current = lookups.currentReleases().stream().filter(it -> !it.over()).toList();
+            current.forEach(this::remind);
+            var ids = current.stream().map(Sale::id).collect(Collectors.toSet());
+            reminders.watched().stream().filter(it -> !ids.contains(it.id())).forEach(this::end);
+        } catch (ProblemException _) {
+            // Lookups has logged the cause.
+            log.warn("reminders of releases not checked; retrying at the next run");
+        }
+    }
+
+    private void remind(Sale release) {
+        var timeToSend =
+                settings.timeToSend(reminders.countInterested(release.id(), release.productId()));
+        var plan = new ReminderPlan(release, timeToSend, clock.instant());
+        var wine = plan.isAnyDue() ? lookups.wine(release.productId()) : Optional.<Wine>empty();
+        transaction.executeWithoutResult(_ -> {
+            reminders.watch(release);
+            var written = reminders.written(release.id());
+            if (wine.isPresent() || written.stream().anyMatch(Written::waiting)) {
+                var customers = reminders.interested(release.id(), release.productId());
+                mails.deleteWaiting(plan.toDelete(customers, written));
+                wine.ifPresent(
+                        it -> write(plan, it, plan.toRemind(customers, written), reached(written)));
+            }
+        });
+    }
+
+    private void write(
+            ReminderPlan plan, Wine wine, List<Interested> due, Set<CustomerId> reached) {
+        var written =
+                mails.write(
+                        due.stream()
+                                .map(it ->
+                                        plan.mail(
+                                                mails.newId(), it, wine, reached.contains(it.id())))
+                                .toList());
+        if (!written.isEmpty()) {
+            log.atInfo()
+                    .addKeyValue("eventId", plan.release().id())
+                    .addKeyValue("customers", written.size())
+                    .log("reminders of a release written");
+        }
+    }
+
+    /// Ends the reminders of a release that is over or was deleted. If it never opened to all
+    /// customers, those who are waiting for it are told.
+    private void end(Watched watched) {
+        var release = lookups.sale(watched.id());
+        if (release.isPresent() && !release.get().over()) {
+            // It was planned after the list of current releases was read.
+            return;
+        }
+        var lastOpening = release.map(Sale::lastOpening).orElse(watched.lastOpening());
+        var calledOff =
+                clock.instant().isBefore(lastOpening)
+                        ? new MailContent.EventCalledOff(
+                                watched.name(),
+                                release.map(Sale::calledOff).orElse(null),
+                                lookups.wine(watched.productId()).map(Wine::title).orElse(null))
+                        : null;
+        var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
+        transaction.executeWithoutResult(_ -> {
+            var written = reminders.written(watched.id());
+            mails.deleteWaiting(
+                    written.stream().filter(Written::waiting).map(Written::id).toList());
+            if (calledOff != null) {
+                tell(watched, plan, calledOff, reached(written));
+            }
+            reminders.forget(watched.id());
+        });
+    }
+
+    /// A customer with a restock notice knows of the release only if its reminder was sent. The
+    /// cause is that of order-service's message, so a customer who has also taken part in the
+    /// release gets one mail.
+    ///
+    /// @param plan empty if the release was deleted
+    private void tell(
+            Watched release,
+            Optional<ReminderPlan> plan,
+            MailContent calledOff,
+            Set<CustomerId> reached) {
+        mails.write(
+                reminders.interested(release.id(), release.productId()).stream()
+                        .filter(it -> it.requested() || reached.contains(it.id()))
+                        .filter(it -> plan.isEmpty() || plan.get().isCalledOffFor(it))
+                        .map(it ->
+                                new Mail(
+                                        mails.newId(),
+                                        release.id() + "/queue/0",
+                                        null,
+                                        new Addressee.Customer(it.id()),
+                                        calledOff))
+                        .toList());
+    }
+
+    private static Set<CustomerId> reached(List<Written> written) {
+        return written.stream()
+                .filter(Written::sent)
+                .map(Written::customer)
+                .collect(Collectors.toSet());
+    }
+}

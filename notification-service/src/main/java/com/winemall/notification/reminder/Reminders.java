@@ -1,0 +1,206 @@
+package com.winemall.notification.reminder;
+
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import com.winemall.notification.lookup.Sale;
+import com.winemall.notification.mail.MailId;
+import com.winemall.notification.reminder.ReminderPlan.Interested;
+import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.tokens.Grade;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The tables `watched_release` and `release_reminder`.
+@Repository
+public class Reminders {
+
+    /// The customers who want to hear of a release. A restock notice counts only if the customer
+    /// asked for it. One that followed from an order that was out of stock would make the reminder
+    /// advertising, which needs consent.
+    private static final String INTERESTED =
+            """
+            (select distinct on (customer_id) customer_id, since, grade, requested
+             from (select customer_id, since, grade, true as requested
+                   from release_reminder
+                   where release_id = :release
+                   union all
+                   select customer_id, since, 'STANDARD', false
+                   from restock_subscription
+                   where product_id = :product and state = 'SUBSCRIBED' and lost_from is null)
+                  as wanted
+             order by customer_id, requested desc) as interested
+            """;
+
+    private final JdbcClient jdbc;
+
+    Reminders(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns whether any customer may be waiting to hear of a release.
+    boolean isAnyWanted() {
+        return jdbc.sql(
+                        """
+                        select exists (select from watched_release)
+                            or exists (select from restock_subscription
+                                       where state = 'SUBSCRIBED' and lost_from is null)
+                        """)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Stores the present state of a release, and locks its row against other instances. Customers
+    /// can still ask for reminders meanwhile.
+    void watch(Sale release) {
+        jdbc.sql(
+                        """
+                        insert into watched_release (id, name, product_id, last_opening)
+                        values (:id, :name, :product, :lastOpening)
+                        on conflict (id) do update
+                        set name = excluded.name, product_id = excluded.product_id,
+                            last_opening = excluded.last_opening
+                        """)
+                .param("id", release.id().value())
+                .param("name", release.name())
+                .param("product", release.productId().value())
+                .param("lastOpening", utc(release.lastOpening()))
+                .update();
+    }
+
+    List<Watched> watched() {
+        return jdbc.sql("select id, name, product_id, last_opening from watched_release")
+                .query((row, _) ->
+                        new Watched(
+                                new EventId(row.getObject("id", UUID.class)),
+                                row.getString("name"),
+                                new ProductId(row.getObject("product_id", UUID.class)),
+                                instant(row, "last_opening")))
+                .list();
+    }
+
+    /// Deletes a release together with the requests for its reminder.
+    void forget(EventId release) {
+        jdbc.sql("delete from watched_release where id = :id")
+                .param("id", release.value())
+                .update();
+    }
+
+    /// Stores a customer's request. It replaces an earlier one.
+    ///
+    /// @return false if the release is not watched, or is known to have opened to all customers
+    boolean request(EventId release, CustomerId customer, Grade grade, Instant now) {
+        return jdbc.sql(
+                                """
+                                        insert into release_reminder (release_id, customer_id, since, grade)
+                                        select id, :customer, :now, :grade
+                                        from watched_release
+                                        where id = :release and last_opening > :now
+                                        for key share
+                                        on conflict (release_id, customer_id) do update
+                                set since = excluded.since, grade = excluded.grade
+                                """)
+                        .param("release", release.value())
+                        .param("customer", customer.value())
+                        .param("grade", grade.name())
+                        .param("now", utc(now))
+                        .update()
+                > 0;
+    }
+
+    void cancel(EventId release, CustomerId customer) {
+        jdbc.sql(
+                        "delete from release_reminder where release_id = :release and customer_id = :customer")
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .update();
+    }
+
+    /// Returns the releases that a customer wants to be reminded of, the next one first.
+    List<EventId> requestedBy(CustomerId customer, Instant now) {
+        return jdbc.sql(
+                        """
+                        select id
+                        from release_reminder join watched_release on id = release_id
+                        where customer_id = :customer and last_opening > :now
+                        order by last_opening, id
+                        """)
+                .param("customer", customer.value())
+                .param("now", utc(now))
+                .query((row, _) -> new EventId(row.getObject("id", UUID.class)))
+                .list();
+    }
+
+    /// Deletes the requests of customers who have left.
+    public void delete(Set<CustomerId> customers) {
+        if (!customers.isEmpty()) {
+            jdbc.sql("delete from release_reminder where customer_id = any(:customers::uuid[])")
+                    .param("customers", texts(customers, id -> id))
+                    .update();
+        }
+    }
+
+    long countInterested(EventId release, ProductId product) {
+        return jdbc.sql("select count(*) from " + INTERESTED)
+                .param("release", release.value())
+                .param("product", product.value())
+                .query(Long.class)
+                .single();
+    }
+
+    List<Interested> interested(EventId release, ProductId product) {
+        return jdbc.sql(
+                        """
+                        select customer_id, since, grade, coalesce(groups, '{}') as groups, requested
+                        from %s left join customer on id = customer_id
+                        """
+                                .formatted(INTERESTED))
+                .param("release", release.value())
+                .param("product", product.value())
+                .query((row, _) ->
+                        new Interested(
+                                customer(row),
+                                instant(row, "since"),
+                                Grade.valueOf(row.getString("grade")),
+                                Set.copyOf(List.of((UUID[]) row.getArray("groups").getArray())),
+                                row.getBoolean("requested")))
+                .list();
+    }
+
+    List<Written> written(EventId release) {
+        return jdbc.sql(
+                        """
+                        select id, customer_id, cause,
+                               status in ('WAITING_FOR_ADDRESS', 'PENDING') as waiting,
+                               status in ('SENDING', 'SENT', 'IN_DOUBT') as sent
+                        from mail
+                        where cause between :prefix and :prefix || 'z' and kind = 'RELEASE_REMINDER'
+                        """)
+                .param("prefix", ReminderPlan.causePrefix(release))
+                .query((row, _) ->
+                        new Written(
+                                new MailId(row.getObject("id", UUID.class)),
+                                customer(row),
+                                row.getString("cause"),
+                                row.getBoolean("waiting"),
+                                row.getBoolean("sent")))
+                .list();
+    }
+
+    private static CustomerId customer(ResultSet row) throws SQLException {
+        return new CustomerId(row.getObject("customer_id", UUID.class));
+    }
+
+    /// A release as it was last seen.
+    record Watched(EventId id, String name, ProductId productId, Instant lastOpening) {}
+}

@@ -1,0 +1,6 @@
+/// Reminders of releases: one mail shortly before a release opens, to the customers who asked for
+/// it, or who asked to hear of its wine.
+@NullMarked
+package com.winemall.notification.reminder;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,465 @@
+package com.winemall.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.springframework.http.HttpMethod.DELETE;
+import static org.springframework.http.HttpMethod.GET;
+import static org.springframework.http.HttpMethod.POST;
+import static org.springframework.http.HttpMethod.PUT;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.notification.lookup.LookupServer;
+import com.winemall.notification.lookup.Sale;
+import com.winemall.notification.lookup.Wine;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.mail.ses.SesServer;
+import com.winemall.notification.reminder.ReminderTimer;
+import com.winemall.test.ServiceTest;
+import com.winemall.test.TestTokens;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reminders of releases and announcements, from the request to the mail provider.
+// Stops the service before its backends stop with the JVM.
+@DirtiesContext
+@ServiceTest
+@Tag("slow")
+class TellingCustomersIT {
+
+    private static final SesServer SES = new SesServer();
+    private static final LookupServer SHOP = new LookupServer();
+    private static final String ADMIN = TestTokens.admin(SomeMails.newCustomer());
+
+    private final RestTestClient http;
+    private final JdbcClient jdbc;
+    private final ReminderTimer timer;
+
+    /// Each test has a release, a wine and a group of its own.
+    private final EventId release = new EventId(UUID.randomUUID());
+
+    private final ProductId wine = new ProductId(UUID.randomUUID());
+    private final UUID group = UUID.randomUUID();
+    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
+    TellingCustomersIT(@LocalServerPort int port, JdbcClient jdbc, ReminderTimer timer) {
+        this.jdbc = jdbc;
+        this.timer = timer;
+        http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+    }
+
+    @DynamicPropertySource
+    static void settings(DynamicPropertyRegistry properties) {
+        properties.add("winemall.mail.ses.endpoint", SES::uri);
+        properties.add("winemall.mail.per-second", () -> 50);
+        properties.add("winemall.mail.unsubscribe.secret", () -> TestSettings.SECRET);
+        properties.add("winemall.lookups.orders", SHOP::url);
+        properties.add("winemall.lookups.products", SHOP::url);
+    }
+
+    @BeforeEach
+    void plan_a_release_for_tomorrow() {
+        SHOP.isDown = false;
+        SHOP.wines.put(wine, new Wine(wine, LocalizedText.of("Barolo", "바롤로"), 90_000, 1, true));
+        opensIn(Duration.ofDays(1));
+    }
+
+    // Reminders.
+
+    @Test
+    void customers_who_asked_for_a_reminder_or_for_the_wine_get_one_mail_shortly_before() {
+        var asked = customer();
+        var subscribed = customer();
+        var both = customer();
+        var cancelled = customer();
+        var lostAnOrder = customer();
+        List.of(asked, asked, both, cancelled).forEach(this::askForReminder);
+        call(DELETE, reminder(), TestTokens.customer(cancelled), null, 204);
+        List.of(subscribed, both, lostAnOrder).forEach(this::subscribe);
+        jdbc.sql("update restock_subscription set lost_from = now() where customer_id = ?")
+                .param(lostAnOrder.value())
+                .update();
+
+        timer.run();
+        assertThat(kindsTo(asked)).isEmpty();
+        opensIn(Duration.ofMinutes(10));
+        timer.run();
+        timer.run();
+
+        assertThat(List.of(asked, subscribed, both))
+                .allSatisfy(it -> assertThat(kindsTo(it)).containsExactly("RELEASE_REMINDER"));
+        assertThat(List.of(cancelled, lostAnOrder))
+                .allSatisfy(it -> assertThat(kindsTo(it)).isEmpty());
+        assertThat(mail(both, 1).text())
+                .contains("you asked us to remind you", "₩70,000", "/events/" + release);
+        assertThat(mail(subscribed, 1).text()).contains("No more emails about this wine");
+        assertThat(
+                        call(GET, "/api/release-reminders", TestTokens.customer(asked), null, 200)
+                                .findValuesAsString("eventId"))
+                .containsExactly(release.toString());
+    }
+
+    @Test
+    void a_release_that_is_moved_after_its_reminder_gets_another_before_its_new_time() {
+        var customer = customer();
+        opensIn(Duration.ofMinutes(10));
+        askForReminder(customer);
+        timer.run();
+        mail(customer, 1);
+
+        opensIn(Duration.ofHours(2));
+        timer.run();
+        assertThat(kindsTo(customer)).hasSize(1);
+        opensIn(Duration.ofMinutes(12));
+        timer.run();
+
+        assertThat(mail(customer, 2).text()).contains("The time of this release has changed");
+    }
+
+    @Test
+    void a_cancellation_is_told_to_those_who_asked_for_a_reminder_and_an_outage_is_none() {
+        var asked = customer();
+        var subscribed = customer();
+        askForReminder(asked);
+        subscribe(subscribed);
+        SHOP.isDown = true;
+        timer.run();
+        assertThat(kindsTo(asked)).isEmpty();
+
+        SHOP.isDown = false;
+        store(now.plus(Duration.ofMinutes(10)), "The ship is late.");
+        timer.run();
+
+        assertThat(kindsTo(asked)).containsExactly("EVENT_CALLED_OFF");
+        assertThat(mail(asked, 1).text()).contains("call off Barolo", "The ship is late.");
+        assertThat(kindsTo(subscribed)).isEmpty();
+        assertThat(
+                        call(PUT, reminder(), TestTokens.customer(asked), null, 409)
+                                .path("code")
+                                .asString())
+                .isEqualTo("RELEASE_NOT_PLANNED");
+    }
+
+    @Test
+    void a_deleted_release_is_called_off_and_takes_no_further_request() {
+        var asked = customer();
+        askForReminder(asked);
+
+        SHOP.sales.remove(release);
+        timer.run();
+
+        assertThat(mail(asked, 1).subject()).endsWith("The sale has been called off: Barolo");
+        call(PUT, reminder(), TestTokens.customer(asked), null, 404);
+    }
+
+    // Announcements.
+
+    @Test
+    void an_announcement_is_seen_tested_and_sent_to_the_customers_of_its_group_who_agreed() {
+        var agreed = members(1, true).getFirst();
+        var didNotAgree = members(1, false).getFirst();
+        var outsider = members(1, true).getFirst();
+        jdbc.sql("update customer set groups = '{}' where id = ?").param(outsider.value()).update();
+        var path = draft();
+
+        var preview = call(GET, path + "/preview?language=KO", ADMIN, null, 200);
+        http.get()
+                .uri(path + "/mail?language=EN")
+                .header(HttpHeaders.AUTHORIZATION, "Bearer " + ADMIN)
+                .accept(MediaType.TEXT_HTML, MediaType.ALL)
+                .exchange()
+                .expectHeader()
+                .valueMatches("Content-Security-Policy", "sandbox; .*frame-ancestors 'self'")
+                .expectBody(String.class)
+                .value(html -> assertThat(html).contains("Sixty bottles."));
+        call(
+                POST,
+                path + "/tests",
+                ADMIN,
+                "{\"address\":\"%s@shop.test\",\"language\":\"EN\"}".formatted(group),
+                202);
+        await().until(() -> SES.mailsTo(group + "@shop.test").size() == 1);
+        assertThat(kindsTo(agreed)).isEmpty();
+        call(PUT, path + "/sending", ADMIN, "{}", 200);
+        var sent = awaitEnd(path, "SENT");
+        call(PUT, path + "/sending", ADMIN, "{}", 200);
+
+        assertThat(preview.path("subject").asString()).matches("\\(광고\\) \\[.*] The 2019");
+        assertThat(List.of(sent.path("recipients").asInt(), sent.path("sent").asInt()))
+                .containsOnly(1);
+        assertThat(mail(agreed, 1).body().at("/Content/Simple/Headers").toString())
+                .contains(
+                        "/api/advertising/unsubscribe?token=" + agreed,
+                        "List-Unsubscribe=One-Click");
+        assertThat(kindsTo(didNotAgree)).isEmpty();
+        assertThat(kindsTo(outsider)).isEmpty();
+        call(PUT, path, ADMIN, draftJson(), 409);
+        call(DELETE, path, ADMIN, null, 409);
+    }
+
+    @Test
+    @Tag("nightly")
+    void steps_that_are_taken_again_after_a_crash_write_no_second_mail() {
+        members(2_500, true);
+        var path = draft();
+        call(PUT, path + "/sending", ADMIN, "{}", 200);
+        await().atMost(Duration.ofSeconds(30)).until(() -> progress(path, "all_written"));
+
+        jdbc.sql(
+                        "update announcement set written_until = null, all_written = false, due_at = now() where id = ?::uuid")
+                .param(idIn(path))
+                .update();
+        await().atMost(Duration.ofSeconds(30)).until(() -> progress(path, "all_written"));
+        call(DELETE, path + "/sending", ADMIN, null, 200);
+
+        var stopped = awaitEnd(path, "STOPPED");
+        assertThat(stopped.path("recipients").asInt()).isEqualTo(2_500);
+        assertThat(stopped.path("sent").asInt()).isLessThan(2_500);
+        assertThat(stopped.path("stopReason").asString()).isEqualTo("STAFF");
+    }
+
+    @Test
+    void waiting_mails_follow_a_change_of_the_wine_and_stop_when_the_release_is_called_off() {
+        members(900, true);
+        var path = draft();
+        call(PUT, path + "/sending", ADMIN, "{}", 200);
+        await().until(() -> progress(path, "all_written"));
+
+        SHOP.wines.put(
+                wine, new Wine(wine, LocalizedText.of("Barolo Riserva", null), 90_000, 1, true));
+        await().until(() -> progress(path, "content::text like '%Riserva%'"));
+        assertThat(
+                        jdbc.sql(
+                                        "select count(*) from mail where cause = ? and facts::text like '%Riserva%'")
+                                .param(idIn(path) + "/announcement")
+                                .query(Long.class)
+                                .single())
+                .isPositive();
+        store(now.plus(Duration.ofDays(1)), "Corked.");
+
+        var stopped = awaitEnd(path, "STOPPED");
+        assertThat(stopped.path("stopReason").asString()).isEqualTo("NOTHING_TO_ANNOUNCE");
+        assertThat(stopped.path("sent").asInt()).isLessThan(900);
+    }
+
+    @Test
+    void a_scheduled_announcement_waits_and_goes_to_those_who_agree_at_its_time() {
+        var path = draft();
+        var later = "{\"sendAt\":\"%s\"}".formatted(now.plus(Duration.ofHours(1)));
+
+        assertThat(call(PUT, path + "/sending", ADMIN, later, 200).path("status").asString())
+                .isEqualTo("SCHEDULED");
+        assertThat(call(DELETE, path + "/sending", ADMIN, null, 200).path("status").asString())
+                .isEqualTo("DRAFT");
+        call(PUT, path + "/sending", ADMIN, later, 200);
+        var newcomer = members(1, true).getFirst();
+        assertThat(progress(path, "due_at = send_at")).isTrue();
+        jdbc.sql("update announcement set send_at = now(), due_at = now() where id = ?::uuid")
+                .param(idIn(path))
+                .update();
+
+        assertThat(mail(newcomer, 1).text()).contains("Sixty bottles.");
+    }
+
+    @Test
+    void the_estimate_warns_if_the_last_mail_would_leave_after_the_opening() {
+        members(500, true);
+        members(3, false);
+        var estimate = draft() + "/estimate?sendAt=";
+        var opening = now.plus(Duration.ofDays(1));
+
+        var early = call(GET, estimate + opening.minusSeconds(10), ADMIN, null, 200);
+        var late = call(GET, estimate + opening.minusSeconds(9), ADMIN, null, 200);
+
+        assertThat(early)
+                .isEqualTo(
+                        JsonMapper.shared()
+                                .readTree(
+                                        """
+                                        {"recipients":500,"leftOut":3,"perSecond":50.0,"seconds":10,
+                                         "lastAt":"%1$s","opensAt":"%1$s","late":false}
+                                        """
+                                                .formatted(opening)));
+        assertThat(late.path("late").asBoolean()).isTrue();
+    }
+
+    @Test
+    void what_cannot_be_announced_is_refused() {
+        var path = draft();
+        var wines =
+                "{\"subject\":{\"ko\":\"새 와인\"},\"message\":{\"ko\":\"%s\"},\"productIds\":[%s]}";
+        var ids = "\"" + wine + "\"";
+
+        call(POST, "/api/announcements", ADMIN, wines.formatted(" ", ids), 400);
+        call(POST, "/api/announcements", ADMIN, wines.formatted("좋습니다", ""), 400);
+        call(
+                PUT,
+                path + "/sending",
+                ADMIN,
+                "{\"sendAt\":\"%s\"}".formatted(now.plus(Duration.ofDays(9))),
+                400);
+        call(PUT, path, ADMIN, wines.formatted("좋습니다", ids), 200);
+        SHOP.wines.put(wine, new Wine(wine, LocalizedText.of("Barolo", null), 90_000, 1, false));
+        call(PUT, path + "/sending", ADMIN, "{}", 409);
+        SHOP.isDown = true;
+        call(PUT, path + "/sending", ADMIN, "{}", 503);
+
+        assertThat(
+                        call(GET, "/api/announcements", ADMIN, null, 200)
+                                .at("/content/0/status")
+                                .asString())
+                .isEqualTo("DRAFT");
+        call(DELETE, path, ADMIN, null, 204);
+        call(GET, path, ADMIN, null, 404);
+    }
+
+    private void opensIn(Duration time) {
+        store(now.plus(time), null);
+    }
+
+    private void store(Instant opening, @Nullable String calledOff) {
+        SHOP.sales.put(
+                release,
+                new Sale(
+                        release,
+                        true,
+                        "Noon",
+                        wine,
+                        70_000L,
+                        List.of(new Sale.Opening(null, null, opening, false)),
+                        opening.plus(Duration.ofHours(6)),
+                        Duration.ofSeconds(1),
+                        null,
+                        false,
+                        calledOff != null,
+                        calledOff));
+    }
+
+    private CustomerId customer() {
+        return members(1, false).getFirst();
+    }
+
+    /// Adds customers to this test's group. A customer's id is also their token to unsubscribe.
+    private List<CustomerId> members(int count, boolean agreed) {
+        return jdbc.sql(
+                        """
+                        insert into customer (id, version, email, name, locale, has_left, groups,
+                                              advertising_consent_at, unsubscribe_token)
+                        select id, 1, id || '@example.com', 'Jane', 'en', false, array[:group::uuid],
+                               case when :agreed then now() end, case when :agreed then id end
+                        from (select gen_random_uuid() as id from generate_series(1, :count)) as made
+                        returning id
+                        """)
+                .param("group", group)
+                .param("agreed", agreed)
+                .param("count", count)
+                .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                .list();
+    }
+
+    private String reminder() {
+        return "/api/events/" + release + "/reminder";
+    }
+
+    private void askForReminder(CustomerId customer) {
+        call(PUT, reminder(), TestTokens.customer(customer), null, 204);
+    }
+
+    private void subscribe(CustomerId customer) {
+        call(
+                PUT,
+                "/api/products/" + wine + "/restock-subscription",
+                TestTokens.customer(customer),
+                null,
+                204);
+    }
+
+    /// @return its path
+    private String draft() {
+        return "/api/announcements/"
+                + call(POST, "/api/announcements", ADMIN, draftJson(), 201).path("id").asString();
+    }
+
+    private String draftJson() {
+        return """
+        {"subject":{"en":"[광고] The 2019"},"message":{"en":"Sixty bottles."},
+         "eventId":"%s","groupId":"%s"}
+        """
+                .formatted(release, group);
+    }
+
+    private static String idIn(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /// @param condition in SQL, about the announcement's row
+    private boolean progress(String path, String condition) {
+        return jdbc.sql(
+                        "select coalesce("
+                                + condition
+                                + ", false) from announcement where id = ?::uuid")
+                .param(idIn(path))
+                .query(Boolean.class)
+                .single();
+    }
+
+    private JsonNode awaitEnd(String path, String status) {
+        await().atMost(Duration.ofSeconds(30)).until(() -> progress(path, "due_at is null"));
+        var announcement = call(GET, path, ADMIN, null, 200);
+        assertThat(announcement.path("status").asString()).isEqualTo(status);
+        return announcement;
+    }
+
+    private List<String> kindsTo(CustomerId customer) {
+        return jdbc.sql("select kind from mail where customer_id = ?")
+                .param(customer.value())
+                .query(String.class)
+                .list();
+    }
+
+    /// Waits until the provider has exactly this many mails to the customer, and returns the last.
+    private static SesServer.Request mail(CustomerId customer, int number) {
+        return await().atMost(Duration.ofSeconds(30))
+                .until(() -> SES.mailsTo(customer + "@example.com"), it -> it.size() == number)
+                .getLast();
+    }
+
+    private JsonNode call(
+            HttpMethod method, String path, String token, @Nullable String json, int status) {
+        var request =
+                http.method(method).uri(path).header(HttpHeaders.AUTHORIZATION, "Bearer " + token);
+        var answer =
+                (json == null
+                                ? request
+                                : request.contentType(MediaType.APPLICATION_JSON).body(json))
+                        .exchange()
+                        .expectStatus()
+                        .isEqualTo(status)
+                        .expectBody(String.class)
+                        .returnResult()
+                        .getResponseBody();
+        return JsonMapper.shared().readTree(Objects.requireNonNullElse(answer, "{}"));
+    }
+}

@@ -1,0 +1,65 @@
+package com.winemall.notification.lookup;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.ProductId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Stands in for the lookups of order-service and product-service.
+public final class LookupServer {
+
+    public final Map<EventId, Sale> sales = new ConcurrentHashMap<>();
+    public final Map<ProductId, Wine> wines = new ConcurrentHashMap<>();
+    public volatile boolean isDown;
+
+    private final HttpServer server;
+
+    public LookupServer() {
+        try {
+            server =
+                    HttpServer.create(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.createContext(
+                "/lookups/releases",
+                it ->
+                        answer(
+                                it,
+                                sales.values().stream()
+                                        .filter(sale -> sale.release() && !sale.over())
+                                        .toList()));
+        server.createContext("/lookups/sales/", it -> answer(it, sales.get(new EventId(idIn(it)))));
+        server.createContext(
+                "/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));
+        server.start();
+    }
+
+    public String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private static UUID idIn(HttpExchange exchange) {
+        var path = exchange.getRequestURI().getPath();
+        return UUID.fromString(path.substring(path.lastIndexOf('/') + 1));
+    }
+
+    private void answer(HttpExchange exchange, @Nullable Object found) throws IOException {
+        try (exchange) {
+            var body = JsonMapper.shared().writeValueAsBytes(found);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(isDown ? 503 : found == null ? 404 : 200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package com.winemall.notification.mail;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.settings.InitialSettings;
+import com.winemall.settings.ShopSettings;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class StaffLanguageTest {
+
+    private static final ShopSettings FRENCH_SHOP =
+            InitialSettings.of(Map.of("winemall.shop.country", "FR"));
+
+    @Test
+    void staff_get_korean_mails_in_korea_and_english_ones_elsewhere() {
+        var settings = TestSettings.with(Map.of());
+
+        assertThat(settings.staffLanguageIn(TestSettings.KOREAN_SHOP)).isEqualTo(MailLanguage.KO);
+        assertThat(settings.staffLanguageIn(FRENCH_SHOP)).isEqualTo(MailLanguage.EN);
+    }
+
+    @Test
+    void a_language_that_is_set_applies_in_any_country() {
+        var settings = TestSettings.with(Map.of("staff-language", "ko"));
+
+        assertThat(settings.staffLanguageIn(FRENCH_SHOP)).isEqualTo(MailLanguage.KO);
+    }
+}

@@ -1,0 +1,178 @@
+package com.winemall.notification.reminder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.notification.lookup.Sale;
+import com.winemall.notification.lookup.Sale.Opening;
+import com.winemall.notification.lookup.Wine;
+import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.mail.MailId;
+import com.winemall.notification.reminder.ReminderPlan.Interested;
+import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.tokens.Grade;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class ReminderPlanTest {
+
+    private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    private static final EventId RELEASE = new EventId(new UUID(1, 1));
+    private static final MailId MAIL = new MailId(new UUID(4, 1));
+    private static final Wine WINE =
+            new Wine(
+                    new ProductId(new UUID(2, 1)),
+                    LocalizedText.of("Barolo", null),
+                    90_000,
+                    1,
+                    true);
+    private static final Interested KIM = customer(1, Grade.STANDARD);
+    private static final Interested VIP = customer(2, Grade.VIP);
+    private static final List<Interested> BOTH = List.of(KIM, VIP);
+
+    @Test
+    void a_reminder_is_due_from_a_quarter_of_an_hour_before_the_opening_until_shortly_after_it() {
+        var release = release(forAll(NOON));
+
+        assertThat(at(-16, release).toRemind(BOTH, List.of())).isEmpty();
+        assertThat(at(-15, release).toRemind(BOTH, List.of())).isEqualTo(BOTH);
+        assertThat(at(4, release).toRemind(BOTH, List.of())).isEqualTo(BOTH);
+        assertThat(at(5, release).isAnyDue()).isFalse();
+    }
+
+    @Test
+    void a_lottery_and_a_long_list_of_customers_bring_the_reminders_forward() {
+        var release = release(Duration.ofMinutes(10), forAll(NOON));
+
+        var plan = new ReminderPlan(release, Duration.ofMinutes(12), minutes(-37));
+
+        assertThat(plan.isAnyDue()).isTrue();
+        assertThat(new ReminderPlan(release, Duration.ofMinutes(12), minutes(-38)).isAnyDue())
+                .isFalse();
+        assertThat(plan.mail(MAIL, KIM, WINE, false).content())
+                .isEqualTo(
+                        new MailContent.ReleaseReminder(
+                                RELEASE,
+                                WINE.shownAt(70_000),
+                                NOON,
+                                minutes(-10),
+                                null,
+                                false,
+                                false,
+                                true));
+    }
+
+    @Test
+    void each_customer_is_reminded_once_and_of_the_first_tier_that_admits_them() {
+        var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
+        var early = at(-10, release);
+
+        assertThat(early.toRemind(BOTH, List.of())).containsExactly(VIP);
+        assertThat(at(50, release).toRemind(BOTH, List.of(waiting(early, VIP))))
+                .containsExactly(KIM);
+    }
+
+    @Test
+    void a_tier_of_a_group_reminds_only_its_members() {
+        var group = new UUID(5, 1);
+        var member = new Interested(KIM.id(), KIM.since(), Grade.STANDARD, Set.of(group), false);
+        var release = release(new Opening(null, group, NOON, false), forAll(minutes(60)));
+
+        assertThat(at(-10, release).toRemind(List.of(member, VIP), List.of()))
+                .containsExactly(member);
+    }
+
+    @Test
+    void a_vip_who_asks_after_the_first_tier_has_opened_is_reminded_of_the_next() {
+        var latecomer = new Interested(VIP.id(), minutes(1), Grade.VIP, Set.of(), true);
+        var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
+
+        assertThat(at(2, release).toRemind(List.of(latecomer), List.of())).isEmpty();
+        assertThat(at(50, release).toRemind(List.of(latecomer), List.of()))
+                .containsExactly(latecomer);
+    }
+
+    @Test
+    void a_move_replaces_the_reminders_that_are_still_waiting() {
+        var written = List.of(waiting(at(-10, release(forAll(NOON))), KIM));
+        var moved = at(-9, release(forAll(minutes(2))));
+
+        assertThat(at(-9, release(forAll(NOON))).toDelete(BOTH, written)).isEmpty();
+        assertThat(moved.toDelete(BOTH, written)).containsExactly(MAIL);
+        assertThat(moved.toRemind(List.of(KIM), written)).containsExactly(KIM);
+    }
+
+    @Test
+    void a_reminder_that_the_customer_has_cancelled_is_deleted() {
+        var plan = at(-10, release(forAll(NOON)));
+
+        assertThat(plan.toDelete(List.of(VIP), List.of(waiting(plan, KIM)))).containsExactly(MAIL);
+    }
+
+    @Test
+    void no_reminder_is_sent_for_a_release_that_cannot_open() {
+        var written = List.of(waiting(at(-10, release(forAll(NOON))), KIM));
+        var blocked = at(-9, release(new Opening(null, null, NOON, true)));
+
+        assertThat(blocked.toRemind(BOTH, written)).isEmpty();
+        assertThat(blocked.toDelete(BOTH, written)).containsExactly(MAIL);
+    }
+
+    @Test
+    void a_release_that_is_closed_after_its_first_tier_is_not_called_off_for_that_tier() {
+        var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
+
+        assertThat(at(-1, release).isCalledOffFor(VIP)).isTrue();
+        assertThat(at(30, release).isCalledOffFor(VIP)).isFalse();
+        assertThat(at(30, release).isCalledOffFor(KIM)).isTrue();
+    }
+
+    private static Interested customer(int number, Grade grade) {
+        return new Interested(
+                new CustomerId(new UUID(3, number)), Instant.EPOCH, grade, Set.of(), true);
+    }
+
+    private static Written waiting(ReminderPlan plan, Interested customer) {
+        return new Written(
+                MAIL, customer.id(), plan.mail(MAIL, customer, WINE, false).cause(), true, false);
+    }
+
+    private static ReminderPlan at(int minutes, Sale release) {
+        return new ReminderPlan(release, Duration.ZERO, minutes(minutes));
+    }
+
+    private static Instant minutes(int afterNoon) {
+        return NOON.plus(Duration.ofMinutes(afterNoon));
+    }
+
+    private static Opening forAll(Instant at) {
+        return new Opening(null, null, at, false);
+    }
+
+    private static Sale release(Opening... openings) {
+        return release(Duration.ofSeconds(1), openings);
+    }
+
+    private static Sale release(Duration lottery, Opening... openings) {
+        return new Sale(
+                RELEASE,
+                true,
+                "Noon",
+                WINE.id(),
+                70_000L,
+                List.of(openings),
+                minutes(600),
+                lottery,
+                null,
+                false,
+                false,
+                null);
+    }
+}

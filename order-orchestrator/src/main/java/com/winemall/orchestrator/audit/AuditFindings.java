@@ -1,0 +1,198 @@
+package com.winemall.orchestrator.audit;
+
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import com.winemall.starter.FreshIds;
+import com.winemall.starter.audit.Check;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.annotation.Transactional;
+
+/// The table `audit_finding`. A finding is identified by its rule and its subject until it is
+/// resolved. If the same violation comes back later, it is a new finding.
+@Repository
+class AuditFindings {
+
+    private static final String SELECT =
+            """
+            select id, rule, subject, detail, found_at, acknowledged_at, acknowledged_by, reason,
+                   repaired_at, repaired_by, repair, resolved_at
+            from audit_finding
+            """;
+
+    private final JdbcClient jdbc;
+    private final FreshIds ids;
+
+    AuditFindings(JdbcClient jdbc, FreshIds ids) {
+        this.jdbc = jdbc;
+        this.ids = ids;
+    }
+
+    /// Stores the violations of an audit, and resolves the findings that it no longer has. A check
+    /// that could not run, or that has more violations than it names, resolves nothing. An audit of
+    /// the changes resolves only the findings that it has looked for.
+    ///
+    /// @return the checks without the violations that operators have acknowledged
+    @Transactional
+    List<Check> record(Scope scope, List<Check> checks) {
+        // Two audits that end at the same time would otherwise deadlock.
+        jdbc.sql("select id from shop_audit for update").query(Boolean.class).single();
+        var before = unresolved();
+        return checks.stream().map(check -> record(scope, check, before)).toList();
+    }
+
+    private Check record(Scope scope, Check check, List<Finding> before) {
+        var known = before.stream().filter(it -> it.rule().equals(check.name())).toList();
+        var offenders = check.offenders();
+        if (offenders == null) {
+            if (check.holds()) {
+                resolveExcept(known, Set.of(), scope);
+            }
+            return check;
+        }
+        var details =
+                offenders.named().stream().collect(groupingBy(Check::subjectOf, joining("; ")));
+        store(check.name(), details);
+        long unnamed = offenders.total() - offenders.named().size();
+        if (unnamed == 0) {
+            resolveExcept(known, details.keySet(), scope);
+        }
+        var acknowledged =
+                known.stream()
+                        .filter(it -> it.acknowledgement() != null)
+                        .map(Finding::subject)
+                        .toList();
+        var open =
+                offenders.named().stream()
+                        .filter(it -> !acknowledged.contains(Check.subjectOf(it)))
+                        .toList();
+        return Check.of(check.name(), open, open.size() + unnamed);
+    }
+
+    private void store(String rule, Map<String, String> details) {
+        jdbc.sql(
+                        """
+                        insert into audit_finding (id, rule, subject, detail, found_at)
+                        select id, :rule, subject, detail, clock_timestamp()
+                        from unnest(:ids::uuid[], :subjects::text[], :details::text[])
+                            as found (id, subject, detail)
+                        on conflict (rule, subject) where resolved_at is null
+                            do update set detail = excluded.detail
+                        """)
+                .param("rule", rule)
+                .param("ids", texts(details.entrySet(), _ -> ids.next()))
+                .param("subjects", texts(details.entrySet(), Map.Entry::getKey))
+                .param("details", texts(details.entrySet(), Map.Entry::getValue))
+                .update();
+    }
+
+    private void resolveExcept(List<Finding> known, Set<String> subjects, Scope scope) {
+        var resolved =
+                known.stream()
+                        .filter(it -> !subjects.contains(it.subject()) && scope.covers(it))
+                        .toList();
+        if (!resolved.isEmpty()) {
+            jdbc.sql(
+                            "update audit_finding set resolved_at = clock_timestamp() where id = any(:ids::uuid[])")
+                    .param("ids", texts(resolved, Finding::id))
+                    .update();
+        }
+    }
+
+    /// Returns the findings that are open or acknowledged.
+    List<Finding> unresolved() {
+        return jdbc.sql(SELECT + "where resolved_at is null").query(AuditFindings::read).list();
+    }
+
+    Optional<Finding> find(UUID id) {
+        return jdbc.sql(SELECT + "where id = :id")
+                .param("id", id)
+                .query(AuditFindings::read)
+                .optional();
+    }
+
+    /// Lists the newest findings first.
+    List<Finding> list(Finding.Status status, long offset, int size) {
+        return jdbc.sql(SELECT + where(status) + " order by id desc offset :offset limit :size")
+                .param("offset", offset)
+                .param("size", size)
+                .query(AuditFindings::read)
+                .list();
+    }
+
+    long count(Finding.Status status) {
+        return jdbc.sql("select count(*) from audit_finding " + where(status))
+                .query(Long.class)
+                .single();
+    }
+
+    private static String where(Finding.Status status) {
+        return switch (status) {
+            case OPEN -> "where resolved_at is null and acknowledged_at is null";
+            case ACKNOWLEDGED -> "where resolved_at is null and acknowledged_at is not null";
+            case RESOLVED -> "where resolved_at is not null";
+        };
+    }
+
+    /// @return false if the finding is not open
+    boolean acknowledge(UUID id, String reason, String by) {
+        return jdbc.sql(
+                                """
+                                update audit_finding
+                                set acknowledged_at = clock_timestamp(), acknowledged_by = :by,
+                                    reason = :reason
+                                where id = :id and resolved_at is null and acknowledged_at is null
+                                """)
+                        .param("id", id)
+                        .param("reason", reason)
+                        .param("by", by)
+                        .update()
+                == 1;
+    }
+
+    void repaired(UUID id, String repair, String by) {
+        jdbc.sql(
+                        """
+                        update audit_finding
+                        set repaired_at = clock_timestamp(), repaired_by = :by, repair = :repair
+                        where id = :id
+                        """)
+                .param("id", id)
+                .param("repair", repair)
+                .param("by", by)
+                .update();
+    }
+
+    private static Finding read(ResultSet row, int number) throws SQLException {
+        var reason = row.getString("reason");
+        var repair = row.getString("repair");
+        return new Finding(
+                row.getObject("id", UUID.class),
+                row.getString("rule"),
+                row.getString("subject"),
+                row.getString("detail"),
+                instant(row, "found_at"),
+                reason == null
+                        ? null
+                        : new Finding.Acknowledgement(
+                                reason,
+                                row.getString("acknowledged_by"),
+                                instant(row, "acknowledged_at")),
+                repair == null
+                        ? null
+                        : new Finding.RepairRun(
+                                repair, row.getString("repaired_by"), instant(row, "repaired_at")),
+                instantOrNull(row, "resolved_at"));
+    }
+}

@@ -1,0 +1,78 @@
+package com.winemall.orchestrator.audit;
+
+import static java.util.stream.Collectors.toSet;
+
+import com.winemall.starter.audit.Check;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Remembers how far the shop has been audited, so that the regular run checks only what has
+/// changed since, and still loses nothing that an earlier run has found (ADR 71).
+@Component
+class AuditProgress {
+
+    /// Each run goes back this far before the start of the last one. That covers the grace periods,
+    /// transactions that were still open, and clocks that differ.
+    static final Duration OVERLAP = Duration.ofMinutes(5);
+
+    private final JdbcClient jdbc;
+    private final AuditFindings findings;
+    private final Clock clock;
+
+    AuditProgress(JdbcClient jdbc, AuditFindings findings, Clock clock) {
+        this.jdbc = jdbc;
+        this.findings = findings;
+        this.clock = clock;
+    }
+
+    Scope everything() {
+        return new Scope.Everything(clock.instant(), findings.unresolved());
+    }
+
+    /// What has changed since the last run, and what the open findings name. If that cannot be
+    /// said, it is everything.
+    Scope changes() {
+        var checkedUntil =
+                jdbc.sql("select checked_until from shop_audit")
+                        .query(OffsetDateTime.class)
+                        .optional();
+        var unresolved = findings.unresolved();
+        var suspects =
+                unresolved.stream()
+                        .filter(finding -> finding.acknowledgement() == null)
+                        .flatMap(finding -> Check.idsIn(finding.detail()))
+                        .collect(toSet());
+        return checkedUntil.isEmpty() || suspects.size() > Selection.IDS_MAX
+                ? everything()
+                : new Scope.Changes(
+                        clock.instant(),
+                        checkedUntil.get().toInstant().minus(OVERLAP),
+                        suspects,
+                        unresolved);
+    }
+
+    /// Records a run whose findings are stored. If a rule could not be checked, the run does not
+    /// count, and the next one covers the same changes again. If a rule has more violations than it
+    /// names, only a run over everything finds the others again.
+    void advance(Scope scope, List<Check> checks) {
+        if (checks.stream().anyMatch(AuditProgress::leavesViolationsOut)) {
+            jdbc.sql("update shop_audit set checked_until = null").update();
+        } else if (checks.stream().allMatch(check -> check.holds() || check.offenders() != null)) {
+            jdbc.sql(
+                            "update shop_audit set checked_until = :until where :all or checked_until is not null")
+                    .param("until", scope.startedAt().atOffset(ZoneOffset.UTC))
+                    .param("all", scope instanceof Scope.Everything)
+                    .update();
+        }
+    }
+
+    private static boolean leavesViolationsOut(Check check) {
+        var offenders = check.offenders();
+        return offenders != null && offenders.total() > offenders.named().size();
+    }
+}

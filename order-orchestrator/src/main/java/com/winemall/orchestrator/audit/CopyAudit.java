@@ -1,0 +1,149 @@
+package com.winemall.orchestrator.audit;
+
+import static java.util.stream.Collectors.joining;
+
+import com.winemall.orchestrator.audit.CopyRule.FactList;
+import com.winemall.starter.audit.Check;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.client.RestClientException;
+
+/// Finds lost events by checking the [CopyRule]s. As with the rules about orders, a difference
+/// counts only if it is older than the grace period, and a second reading returns the same.
+final class CopyAudit {
+
+    private static final UUID BEFORE_ALL = new UUID(0, 0);
+
+    private final Services services;
+    private final String authorization;
+
+    CopyAudit(Services services, String authorization) {
+        this.services = services;
+        this.authorization = authorization;
+    }
+
+    /// @param lag takes the place of the grace period for a difference that is no finding yet
+    Check check(
+            CopyRule rule,
+            Scope scope,
+            Selection selection,
+            Instant now,
+            Duration grace,
+            Duration lag) {
+        var name = rule.sentence() + " (grace " + grace.toSeconds() + " s)";
+        try {
+            var suspects = differences(rule, selection);
+            suspects.removeIf(it ->
+                    it.hasChangedSince(
+                            now.minus(scope.knows(rule.sentence(), it.id()) ? grace : lag)));
+            var again =
+                    Set.copyOf(
+                            differences(
+                                    rule,
+                                    Selection.of(suspects.stream().map(Difference::id).toList())));
+            var offenders =
+                    suspects.stream().filter(again::contains).map(it -> it.describe(rule)).toList();
+            return Check.of(name, offenders, offenders.size());
+        } catch (RestClientException e) {
+            return new Check(name, false, ShopAudit.reason(e));
+        }
+    }
+
+    /// Returns the selected originals whose copies lack something, ordered by id.
+    ///
+    /// @throws RestClientException if a service does not answer
+    List<Difference> differences(CopyRule rule, Selection selection) {
+        List<Difference> differences = new ArrayList<>();
+        readPages(
+                rule.original(),
+                selection,
+                originals -> {
+                    var copies = copiesOf(rule, originals);
+                    for (var original : originals) {
+                        var copy = copies.get(original.id());
+                        Set<String> missing = new TreeSet<>(original.items());
+                        missing.removeAll(copy == null ? rule.withoutCopy() : copy.items());
+                        if (!missing.isEmpty()) {
+                            differences.add(new Difference(original, copy, missing));
+                        }
+                    }
+                });
+        return differences;
+    }
+
+    private Map<UUID, Items> copiesOf(CopyRule rule, List<Items> originals) {
+        Map<UUID, Items> copies = new HashMap<>();
+        readPages(
+                rule.copy(),
+                Selection.of(originals.stream().map(Items::id).toList()),
+                page -> page.forEach(copy -> copies.put(copy.id(), copy)));
+        return copies;
+    }
+
+    private void readPages(FactList list, Selection selection, Consumer<List<Items>> action) {
+        for (var page = page(list, selection, BEFORE_ALL);
+                !page.isEmpty();
+                page = page(list, selection, page.getLast().id())) {
+            action.accept(page);
+        }
+    }
+
+    private List<Items> page(FactList list, Selection selection, UUID after) {
+        var path = "/audit/" + list.name() + "?";
+        return selection.page(
+                after,
+                query ->
+                        List.of(
+                                services.get(
+                                        list.service(),
+                                        path + query,
+                                        authorization,
+                                        Items[].class)));
+    }
+
+    /// What one service knows about an order, a member, a wine or a sale.
+    ///
+    /// @param items each begins with a word in capitals, which may be followed by details
+    /// @param since when it last changed, if the service knows that
+    record Items(UUID id, Set<String> items, @Nullable Long version, @Nullable Instant since) {
+
+        private boolean hasChangedSince(Instant moment) {
+            return since != null && !since.isBefore(moment);
+        }
+    }
+
+    /// @param missing the items of the original that the copy lacks
+    record Difference(Items original, @Nullable Items copy, Set<String> missing) {
+
+        UUID id() {
+            return original.id();
+        }
+
+        /// Returns the first word of each missing item.
+        List<String> missingKinds() {
+            return missing.stream().map(item -> item.split(" ", 2)[0]).toList();
+        }
+
+        private boolean hasChangedSince(Instant moment) {
+            return original.hasChangedSince(moment)
+                    || (copy != null && copy.hasChangedSince(moment));
+        }
+
+        private String describe(CopyRule rule) {
+            return "%s: %s lacks %s"
+                    .formatted(
+                            id(),
+                            rule.copy().service(),
+                            missingKinds().stream().distinct().collect(joining(", ")));
+        }
+    }
+}

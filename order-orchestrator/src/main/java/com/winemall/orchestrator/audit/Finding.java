@@ -1,0 +1,49 @@
+package com.winemall.orchestrator.audit;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// One violation of one rule of the audit.
+///
+/// @param rule the name of the check
+/// @param subject the id of what it is about, or the whole violation if that names no id
+/// @param detail what the last audit has said about it
+/// @param repair the last one that was run
+/// @param resolvedAt when an audit no longer found it
+record Finding(
+        UUID id,
+        String rule,
+        String subject,
+        String detail,
+        Instant foundAt,
+        @Nullable Acknowledgement acknowledgement,
+        @Nullable RepairRun repair,
+        @Nullable Instant resolvedAt) {
+
+    @JsonProperty
+    @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
+    Status status() {
+        if (resolvedAt != null) {
+            return Status.RESOLVED;
+        }
+        return acknowledgement == null ? Status.OPEN : Status.ACKNOWLEDGED;
+    }
+
+    enum Status {
+        /// The finding breaks its rule, and keeps its order on hold.
+        OPEN,
+
+        /// The data is still wrong, and an operator has accepted that.
+        ACKNOWLEDGED,
+        RESOLVED
+    }
+
+    /// @param by the operator's name and id
+    record Acknowledgement(String reason, String by, Instant at) {}
+
+    /// @param by the operator's name and id
+    record RepairRun(String name, String by, Instant at) {}
+}

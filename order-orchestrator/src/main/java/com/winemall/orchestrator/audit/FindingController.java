@@ -1,0 +1,144 @@
+package com.winemall.orchestrator.audit;
+
+import com.winemall.orchestrator.audit.ServiceRepairs.OfferedRepairs;
+import com.winemall.starter.audit.Repair;
+import com.winemall.starter.audit.Repairs;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClientException;
+
+/// Operators repair or acknowledge what the audit has found. Either decision makes the next audit
+/// due soon, and that audit ends the alert and the hold of the order.
+@RestController
+@RequestMapping("/api/audit/findings")
+class FindingController {
+
+    private static final Problem FINDING_NOT_FOUND =
+            new Problem("FINDING_NOT_FOUND", 404, "Finding not found");
+    private static final Problem FINDING_NOT_OPEN =
+            new Problem("FINDING_NOT_OPEN", 409, "The finding is not open");
+
+    /// The messages of a repair have arrived by then, and the audit's grace period has passed.
+    private static final Duration REPAIR_TIME = Duration.ofSeconds(15);
+
+    private static final Logger log = LoggerFactory.getLogger(FindingController.class);
+
+    private final AuditFindings findings;
+    private final ServiceRepairs repairs;
+    private final AuditResults results;
+
+    FindingController(AuditFindings findings, ServiceRepairs repairs, AuditResults results) {
+        this.findings = findings;
+        this.repairs = repairs;
+        this.results = results;
+    }
+
+    @Operation(summary = "List the findings of the audit")
+    @GetMapping
+    PageOf<Finding> list(
+            @RequestParam(defaultValue = "OPEN") Finding.Status status, @Valid Paging paging) {
+        paging.refuseAfter();
+        return PageOf.of(
+                findings.list(status, paging.offset(), paging.size()),
+                paging,
+                () -> findings.count(status));
+    }
+
+    @Operation(summary = "Accept a finding as it is")
+    @PostMapping("/{id}/acknowledgement")
+    Finding acknowledge(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody NewAcknowledgement body) {
+        if (!findings.acknowledge(id, body.reason().strip(), caller.nameAndId())) {
+            throw notOpen(find(id));
+        }
+        results.scheduleWithin(Duration.ZERO);
+        return find(id);
+    }
+
+    @Operation(summary = "See how a finding can be repaired")
+    @GetMapping("/{id}/repairs")
+    OfferedRepairs preview(
+            Caller caller,
+            @PathVariable UUID id,
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
+        return repairs.preview(request(id, caller, authorization));
+    }
+
+    @Operation(summary = "Run a repair that the preview has shown")
+    @PostMapping("/{id}/repairs")
+    Finding repair(
+            Caller caller,
+            @PathVariable UUID id,
+            @Valid @RequestBody ChosenRepair body,
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
+        var request = request(id, caller, authorization);
+        try {
+            if (!repairs.run(request, body.service(), body.name(), body.version())) {
+                throw Repairs.outdated();
+            }
+        } catch (RestClientException e) {
+            log.atWarn().addKeyValue("findingId", id).setCause(e).log("repair not finished");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "A service did not finish its part of the repair. Look at a new preview");
+        }
+        findings.repaired(id, body.name(), caller.nameAndId());
+        results.scheduleWithin(REPAIR_TIME);
+        return find(id);
+    }
+
+    private Repair.Request request(UUID id, Caller caller, String authorization) {
+        var finding = find(id);
+        if (finding.status() == Finding.Status.RESOLVED) {
+            throw notOpen(finding);
+        }
+        return new Repair.Request(
+                finding.rule(), finding.subject(), caller.nameAndId(), authorization);
+    }
+
+    private Finding find(UUID id) {
+        return findings.find(id)
+                .orElseThrow(
+                        () -> new ProblemException(FINDING_NOT_FOUND, "There is no finding " + id));
+    }
+
+    private static ProblemException notOpen(Finding finding) {
+        return new ProblemException(FINDING_NOT_OPEN, "The finding is " + finding.status());
+    }
+
+    record NewAcknowledgement(@NotBlank @Size(max = 500) String reason) implements StrictBody {}
+
+    /// The values of one repair in the preview.
+    record ChosenRepair(
+            @NotBlank @Size(max = 50) String service,
+            @NotNull @Pattern(regexp = "[A-Z_]{1,50}") String name,
+            @NotNull @Pattern(regexp = "[0-9a-f]{16}") String version)
+            implements StrictBody {}
+}

@@ -1,0 +1,39 @@
+package com.winemall.orchestrator.audit;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.orchestrator.saga.LostMessages;
+import com.winemall.starter.audit.Repair;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Publishes the outcome of an order again if its customer was not told that the order is accepted
+/// or has ended. order-service ignores an outcome that it has had.
+@Component
+class OutcomeMailRepair implements Repair {
+
+    static final String RULE = "every customer is told when an order is accepted, paid or ended";
+
+    private final LostMessages sagas;
+
+    OutcomeMailRepair(LostMessages sagas) {
+        this.sagas = sagas;
+    }
+
+    @Override
+    public List<Plan> plans(Request request) {
+        return request.idUnder(RULE).map(OrderId::new).flatMap(sagas::outcomeWithMail).stream()
+                .map(outcome ->
+                        new Plan(
+                                "PUBLISH_OUTCOME",
+                                CopyRepairs.text("PUBLISH_OUTCOME.title"),
+                                List.of(
+                                        new Step(
+                                                CopyRepairs.text(
+                                                        "PUBLISH_OUTCOME."
+                                                                + outcome.getClass()
+                                                                        .getSimpleName()),
+                                                null)),
+                                () -> sagas.publish(outcome)))
+                .toList();
+    }
+}

@@ -1,0 +1,132 @@
+package com.winemall.orchestrator.databases;
+
+import com.winemall.orchestrator.services.ServiceAddresses;
+import com.winemall.starter.database.DatabaseState;
+import com.winemall.starter.database.RewindResolution;
+import com.winemall.starter.instances.Instances;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.HttpTimeouts;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import jakarta.validation.Valid;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+
+/// Shows administrators which databases went back in time and which clocks differ. It calls the
+/// services with the administrator's own token.
+@RestController
+@RequestMapping("/api/databases")
+class DatabasesController {
+
+    private static final Logger log = LoggerFactory.getLogger(DatabasesController.class);
+    private static final HttpTimeouts TIMEOUTS =
+            new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(5));
+
+    private final Map<String, Instances> services;
+    private final RestClient http;
+
+    DatabasesController(ServiceAddresses addresses, RestClient.Builder builder) {
+        this.services = addresses.services();
+        this.http = builder.requestFactory(TIMEOUTS.requests()).build();
+    }
+
+    @Operation(summary = "List the databases of all services, with rewinds and differing clocks")
+    @GetMapping
+    Databases list(
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
+        Map<String, CompletableFuture<Optional<DatabaseState>>> answers = new TreeMap<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            services.forEach((name, instances) ->
+                    answers.put(
+                            name,
+                            CompletableFuture.supplyAsync(
+                                    () -> stateOf(instances, authorization), threads)));
+        }
+        List<DatabaseState> databases = new ArrayList<>();
+        List<String> unavailable = new ArrayList<>();
+        answers.forEach((name, answer) ->
+                answer.join().ifPresentOrElse(databases::add, () -> unavailable.add(name)));
+        return new Databases(databases, unavailable);
+    }
+
+    /// Says that what the database has lost is repaired. The shop sells again when no rewind that
+    /// stops it is open.
+    @Operation(summary = "Resolve the rewind of a database")
+    @PostMapping("/{service}/rewinds/{id}/resolution")
+    DatabaseState resolve(
+            @PathVariable String service,
+            @PathVariable UUID id,
+            @Valid @RequestBody RewindResolution body,
+            @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
+                    String authorization) {
+        var instances = services.get(service);
+        if (instances == null) {
+            throw new ProblemException(CommonProblem.NOT_FOUND, "There is no such service");
+        }
+        try {
+            return instances.ask(address ->
+                    http.post()
+                            .uri(address + "/database/rewinds/{id}/resolution", id)
+                            .header(HttpHeaders.AUTHORIZATION, authorization)
+                            .contentType(MediaType.APPLICATION_JSON)
+                            .body(body)
+                            .retrieve()
+                            .requiredBody(DatabaseState.class));
+        } catch (HttpClientErrorException.NotFound _) {
+            throw new ProblemException(CommonProblem.NOT_FOUND, service + " has no rewind " + id);
+        } catch (HttpClientErrorException.BadRequest _) {
+            throw ProblemException.invalid("reason", "cannot be stored");
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("target", service)
+                    .addKeyValue("reason", e.toString())
+                    .log("rewind not resolved");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE, service + " does not answer; try again");
+        }
+    }
+
+    private Optional<DatabaseState> stateOf(Instances service, String authorization) {
+        try {
+            return Optional.of(
+                    service.ask(address ->
+                            http.get()
+                                    .uri(address + "/database")
+                                    .header(HttpHeaders.AUTHORIZATION, authorization)
+                                    .retrieve()
+                                    .requiredBody(DatabaseState.class)));
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("target", service)
+                    .addKeyValue("reason", e.toString())
+                    .log("state of the database not read");
+            return Optional.empty();
+        }
+    }
+
+    /// @param unavailable the services that did not answer
+    record Databases(List<DatabaseState> databases, List<String> unavailable) {}
+}

@@ -1,0 +1,5 @@
+/// The state of all services' databases in one list. Each service keeps its own.
+@NullMarked
+package com.winemall.orchestrator.databases;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,302 @@
+package com.winemall.orchestrator.repair;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.orchestrator.audit.CopyRule;
+import com.winemall.orchestrator.audit.Services;
+import com.winemall.orchestrator.repair.KnownOrder.Keeping;
+import com.winemall.orchestrator.repair.Participants.OrderAndMoney;
+import com.winemall.orchestrator.repair.Participants.StockOutcome;
+import com.winemall.orchestrator.saga.Saga;
+import com.winemall.orchestrator.saga.Saga.Cancellation;
+import com.winemall.orchestrator.saga.SagaRepairHandler;
+import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.starter.audit.Repair;
+import com.winemall.starter.audit.Repairs;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Makes all services agree about an order, whichever of them has lost a transaction. There are two
+/// ways, and each settles all findings about the order at once:
+///
+/// - The order is **kept**, if the provider has its money. Stock, coupon and saga follow the order.
+/// - The order **ends**, unless it has left the shop. Everything that it has is given back.
+@Component
+class OrderRepair implements Repair {
+
+    /// A missing mail is no reason to touch the order, and neither is an outdated copy.
+    private static final String RULE_OF_MAILS = "every customer is told";
+
+    private final Services services;
+    private final SagaRepairHandler sagas;
+    private final LostSagas lostSagas;
+    private final Clock clock;
+
+    OrderRepair(Services services, SagaRepairHandler sagas, LostSagas lostSagas, Clock clock) {
+        this.services = services;
+        this.sagas = sagas;
+        this.lostSagas = lostSagas;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<Plan> plans(Request request) {
+        var id = request.id().map(OrderId::new).orElse(null);
+        if (id == null
+                || request.rule().startsWith(RULE_OF_MAILS)
+                || CopyRule.isOne(request.rule())) {
+            return List.of();
+        }
+        var planner =
+                new Planner(
+                        new Participants(services, request.authorization()), request.operator());
+        var found = planner.participants.find(id);
+        return Stream.of(
+                        Optional.ofNullable(found.order()).flatMap(planner::keeping),
+                        planner.ending(id, found, RepairTexts.APOLOGY))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /// The plans for one operator's request.
+    private final class Planner {
+
+        private final Participants participants;
+        private final String operator;
+
+        Planner(Participants participants, String operator) {
+            this.participants = participants;
+            this.operator = operator;
+        }
+
+        Optional<Plan> keeping(KnownOrder order) {
+            if (order.keeping() == Keeping.NOT_POSSIBLE) {
+                return Optional.empty();
+            }
+            Set<OrderId> displaced = new LinkedHashSet<>();
+            var stock = previewStock(order, displaced);
+            boolean isRefundPlausible =
+                    order.keeping() == Keeping.RECORD_REFUND
+                            && (order.hasLeft() || !isEverything(order, stock.givenUp()));
+            if (!stock.missing().isEmpty() || (!stock.givenUp().isEmpty() && !isRefundPlausible)) {
+                return Optional.empty();
+            }
+            List<Step> steps = new ArrayList<>();
+            displaced.forEach(it ->
+                    steps.add(
+                            RepairTexts.displaced(it)
+                                    .withAmount(participants.find(it).atProvider())));
+            steps.addAll(stepsToKeep(order, stock));
+            if (steps.isEmpty()) {
+                return Optional.empty();
+            }
+            Runnable action = () -> keep(order, List.copyOf(displaced));
+            return Optional.of(
+                    displaced.isEmpty()
+                            ? new Plan("KEEP_ORDER", RepairTexts.KEEP, steps, action)
+                            : new Plan(
+                                    "REFUND_LATER_BUYER",
+                                    RepairTexts.KEEP_INSTEAD_OF_LATER,
+                                    steps,
+                                    action));
+        }
+
+        /// While units are missing, adds the last buyer who came later and has not got the wine
+        /// yet.
+        private StockOutcome previewStock(KnownOrder order, Set<OrderId> displaced) {
+            var stock = participants.restoreStock(order, List.of(), true);
+            for (var wine : stock.missing().stream().map(OrderLine::productId).toList()) {
+                for (var buyer : participants.buyers(wine, order.placed().eventId())) {
+                    if (stock.missing().stream().anyMatch(it -> it.productId().equals(wine))
+                            && canGiveWay(participants.find(buyer).order(), order)) {
+                        displaced.add(buyer);
+                        stock = participants.restoreStock(order, List.copyOf(displaced), true);
+                    }
+                }
+            }
+            return stock;
+        }
+
+        private List<Step> stepsToKeep(KnownOrder order, StockOutcome stock) {
+            List<Step> steps = new ArrayList<>();
+            if (!stock.sold().isEmpty()) {
+                steps.add(RepairTexts.sold(order, stock.sold()));
+            }
+            if (!stock.takenBack().isEmpty()) {
+                steps.add(RepairTexts.takenBack(order, stock.takenBack()));
+            }
+            if (participants.restoreRedemption(order, true)) {
+                steps.add(RepairTexts.COUPON_USED);
+            }
+            if (!isSagaPaid(order)) {
+                steps.add(RepairTexts.SAGA_PAID);
+            }
+            if (order.keeping() == Keeping.ACCEPT_PAYMENT) {
+                steps.add(RepairTexts.PAYMENT_ACCEPTED);
+            } else if (order.keeping() == Keeping.RECORD_REFUND) {
+                steps.add(RepairTexts.REFUND_RECORDED.withAmount(order.unrecordedRefund()));
+                steps.add(
+                        stock.givenUp().isEmpty()
+                                ? RepairTexts.REFUND_KEEPS_BOTTLES
+                                : RepairTexts.refunded(order, stock.givenUp()));
+            }
+            return steps;
+        }
+
+        /// The stock comes first, because it can still refuse. If a later call fails, the audit
+        /// finds what is left to do.
+        private void keep(KnownOrder order, List<OrderId> displaced) {
+            var stock = participants.restoreStock(order, displaced, false);
+            if (!stock.missing().isEmpty()) {
+                throw Repairs.outdated();
+            }
+            for (var later : displaced) {
+                ending(later, participants.find(later), RepairTexts.APOLOGY_TO_LATER_BUYER)
+                        .ifPresent(plan -> plan.action().run());
+            }
+            participants.restoreRedemption(order, false);
+            if (!isSagaPaid(order)) {
+                sagas.markPaid(
+                        withWholeLines(order.placed()),
+                        order.pricedLines(),
+                        order.discount(),
+                        order.sagaVersion(),
+                        operator);
+            }
+            participants.keepOrder(order.id(), stock);
+        }
+
+        private boolean isSagaPaid(KnownOrder order) {
+            return sagas.find(order.id())
+                    .filter(it -> it.state() == SagaState.ORDER_PAID)
+                    .isPresent();
+        }
+
+        Optional<Plan> ending(OrderId id, OrderAndMoney found, String message) {
+            var order = found.order();
+            if (order != null && order.hasLeft()) {
+                return Optional.empty();
+            }
+            var money =
+                    found.atProvider() == 0
+                            ? RepairTexts.NO_MONEY
+                            : RepairTexts.MONEY_RETURNED.withAmount(found.atProvider());
+            var placed = order == null ? placementOfLost(id) : withWholeLines(order.placed());
+            if (placed == null) {
+                return found.atProvider() == 0
+                        ? Optional.empty()
+                        : planToEnd(
+                                List.of(money, RepairTexts.CUSTOMER_UNKNOWN),
+                                () -> participants.endOrder(id, null, List.of(), message));
+            }
+            List<Step> steps = new ArrayList<>();
+            if (order == null || order.reason() == null) {
+                steps.add(order == null ? RepairTexts.RECREATED : RepairTexts.CANCELLED);
+            }
+            steps.add(money);
+            steps.add(RepairTexts.COMPENSATED);
+            return planToEnd(steps, () -> end(placed, order, message));
+        }
+
+        private void end(OrderPlaced placed, @Nullable KnownOrder order, String message) {
+            var endedBy = order == null ? null : order.reason();
+            var why =
+                    new Cancellation(
+                            Objects.requireNonNullElse(endedBy, CancelReason.OPERATOR),
+                            List.of(),
+                            null,
+                            null,
+                            clock.instant(),
+                            order == null ? null : order.writtenOff(),
+                            endedBy == null ? message : null);
+            sagas.cancelPaused(placed, why, order == null ? 0 : order.sagaVersion(), operator);
+            participants.endOrder(placed.orderId(), placed.customerId(), placed.lines(), message);
+            sagas.compensate(placed.orderId(), operator);
+        }
+
+        /// Finds out what was ordered: from the saga, from Kafka, or from the other services.
+        ///
+        /// @return null if the customer is not known anywhere
+        private @Nullable OrderPlaced placementOfLost(OrderId id) {
+            var known = sagas.find(id).map(Saga::order).or(() -> lostSagas.placementOf(id));
+            if (known.isPresent()) {
+                return known.get();
+            }
+            var trace = participants.trace(id);
+            var customer = trace.customerId();
+            var coupon = trace.couponCode();
+            var now = clock.instant();
+            return customer == null
+                    ? null
+                    : new OrderPlaced(
+                            id,
+                            1,
+                            customer,
+                            trace.lines(),
+                            coupon == null ? null : new CouponCode(coupon),
+                            WhenOutOfStock.CANCEL,
+                            null,
+                            Duration.ZERO,
+                            Duration.ZERO,
+                            now,
+                            now,
+                            null,
+                            null,
+                            null);
+        }
+    }
+
+    private static Optional<Plan> planToEnd(List<Step> steps, Runnable action) {
+        return Optional.of(new Plan("END_ORDER", RepairTexts.END, steps, action));
+    }
+
+    private static boolean canGiveWay(@Nullable KnownOrder buyer, KnownOrder to) {
+        return buyer != null
+                && !buyer.hasLeft()
+                && buyer.placed().placedAt().isAfter(to.placed().placedAt());
+    }
+
+    private static boolean isEverything(KnownOrder order, List<OrderLine> units) {
+        return units.stream().mapToInt(OrderLine::quantity).sum()
+                == order.lines().stream().mapToInt(KnownOrder.Line::quantity).sum();
+    }
+
+    /// A compensation has to name each wine with a positive quantity, even one that was taken out
+    /// of the order. What it gives back depends on the holds, and not on that quantity.
+    private static OrderPlaced withWholeLines(OrderPlaced order) {
+        var lines =
+                order.lines().stream()
+                        .map(it ->
+                                new OrderLine(
+                                        it.productId(), Math.max(1, it.quantity()), it.unitPrice()))
+                        .toList();
+        return new OrderPlaced(
+                order.orderId(),
+                order.version(),
+                order.customerId(),
+                lines,
+                order.couponCode(),
+                order.whenOutOfStock(),
+                order.eventId(),
+                order.paymentWindow(),
+                order.reservationWindow(),
+                order.waitUntil(),
+                order.placedAt(),
+                order.deliveryCost(),
+                order.deliveryFreeFrom(),
+                order.zone());
+    }
+}

@@ -1,0 +1,6 @@
+/// The repairs of an order about which the services disagree (ADR 69). Start reading at
+/// [OrderRepair].
+@NullMarked
+package com.winemall.orchestrator.repair;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package com.winemall.orchestrator.saga;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.outcome.OrderOutcome;
+import com.winemall.orchestrator.saga.Sagas.Logged;
+import com.winemall.starter.audit.RestatedEvent;
+import com.winemall.starter.outbox.Outbox;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Makes up for the lost messages that neither the saga nor order-service repeats by itself.
+@Component
+@Transactional
+public class LostMessages {
+
+    private final Sagas sagas;
+    private final SagaQueries queries;
+    private final Decider decider;
+    private final Outbox outbox;
+
+    LostMessages(Sagas sagas, SagaQueries queries, Decider decider, Outbox outbox) {
+        this.sagas = sagas;
+        this.queries = queries;
+        this.decider = decider;
+        this.outbox = outbox;
+    }
+
+    /// Returns the saga's last outcome if it says that the order can be paid or is cancelled.
+    public Optional<OrderOutcome> outcomeWithMail(OrderId order) {
+        return queries.find(order)
+                .map(SagaQueries.Entry::saga)
+                .filter(saga -> saga.state() != SagaState.ORDER_PAID)
+                .flatMap(saga ->
+                        decider.definitionOf(saga)
+                                .milestone(saga.state())
+                                .map(it -> it.outcome().apply(saga)));
+    }
+
+    public void publish(OrderOutcome outcome) {
+        outbox.add(SagaOutgoing.of(outcome));
+    }
+
+    /// Adds the events that the saga's log lacks. They cannot be compared one by one, so if the log
+    /// has fewer events of a type, the newest ones are taken to be missing.
+    ///
+    /// @param events all that order-service can restate, the oldest first
+    public void completeTimeline(OrderId order, List<RestatedEvent> events) {
+        var saga = sagas.lock(Set.of(order)).get(order);
+        if (saga == null) {
+            return;
+        }
+        List<Class<?>> logged = new ArrayList<>();
+        for (var entry : queries.log(order)) {
+            if (entry.message() != null) {
+                logged.add(entry.message().getClass());
+            }
+        }
+        List<Logged> missing = new ArrayList<>();
+        for (var restated : events) {
+            var event = restated.event();
+            if (!logged.remove(event.getClass())) {
+                missing.add(new Logged(order, LogEntry.restated(saga, event, restated.at())));
+            }
+        }
+        sagas.append(missing);
+    }
+}

@@ -1,0 +1,164 @@
+package com.winemall.orchestrator.saga;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.orchestrator.saga.Saga.Cancellation;
+import com.winemall.orchestrator.saga.Saga.Reservation;
+import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
+import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
+import com.winemall.orchestrator.saga.Sagas.Logged;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Puts a saga into a state that no message could bring it to, after it or its order has lost a
+/// transaction. A saga that is lost altogether is made again.
+@Component
+@Transactional
+public class SagaRepairHandler {
+
+    /// Consumers ignore an outcome unless its version is above all that the saga has published.
+    private static final int LOST_VERSIONS_MAX = 1_000;
+
+    private static final String NOTE = "repair of a finding of the audit";
+
+    private final Sagas sagas;
+    private final OperatorHandler operators;
+    private final Decider decider;
+    private final SagaTimes times;
+    private final Clock clock;
+
+    SagaRepairHandler(
+            Sagas sagas, OperatorHandler operators, Decider decider, SagaTimes times, Clock clock) {
+        this.sagas = sagas;
+        this.operators = operators;
+        this.decider = decider;
+        this.times = times;
+        this.clock = clock;
+    }
+
+    public Optional<Saga> find(OrderId id) {
+        return Optional.ofNullable(sagas.lock(Set.of(id)).get(id));
+    }
+
+    /// Ends the saga of an order that is paid and has its stock. Nothing is sent.
+    ///
+    /// @param lines and `discount` are used if the saga has no prices yet
+    /// @param seenVersion of the last outcome that the order has applied
+    public void markPaid(
+            OrderPlaced order,
+            List<PricedLine> lines,
+            long discount,
+            long seenVersion,
+            String actor) {
+        var now = clock.instant();
+        var before = findOrStart(order, now);
+        var reservation = before.reservation();
+        var saga =
+                new Saga(
+                        before.definitionVersion(),
+                        before.order(),
+                        SagaState.ORDER_PAID,
+                        allSteps(before),
+                        null,
+                        null,
+                        null,
+                        reservation == null ? new Reservation(lines, now, false) : reservation,
+                        before.paymentDueAt() == null ? discount : before.discount(),
+                        before.couponMinimum(),
+                        before.paymentDueAt(),
+                        null,
+                        false,
+                        before.orderVersion(),
+                        nextVersion(before, seenVersion));
+        var entry =
+                new LogEntry(
+                        LogEntry.Kind.OPERATOR,
+                        saga.state(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        "REPAIR: " + NOTE,
+                        actor,
+                        null,
+                        now);
+        store(saga, List.of(entry), now);
+    }
+
+    /// Cancels the saga in any state, and leaves it paused until [#compensate]. All steps are
+    /// compensated then, because the saga may have lost the record of one that it took.
+    ///
+    /// The pause lets the caller end the order first. The saga ignores the order's request to
+    /// cancel it, which would otherwise compensate only the steps that it knows of.
+    ///
+    /// @param seenVersion of the last outcome that the order has applied
+    public void cancelPaused(OrderPlaced order, Cancellation why, long seenVersion, String actor) {
+        var now = clock.instant();
+        var before = findOrStart(order, now);
+        var paused =
+                new Saga(
+                        before.definitionVersion(),
+                        before.order(),
+                        before.state(),
+                        allSteps(before),
+                        null,
+                        null,
+                        null,
+                        before.reservation(),
+                        before.discount(),
+                        before.couponMinimum(),
+                        before.paymentDueAt(),
+                        null,
+                        true,
+                        before.orderVersion(),
+                        nextVersion(before, seenVersion));
+        var transition = new Transition(paused, decider.definitionOf(paused), times, now);
+        transition
+                .log()
+                .add(
+                        new OperatorRequest(
+                                order.orderId(), OperatorAction.CANCEL, actor, NOTE, null));
+        transition.cancel(why);
+        var decision = transition.changed();
+        store(decision.saga(), decision.log(), now);
+    }
+
+    /// Sends the compensations that [#cancelPaused] has prepared.
+    public void compensate(OrderId id, String actor) {
+        operators.handle(new OperatorRequest(id, OperatorAction.RESUME, actor, NOTE, null));
+    }
+
+    private Saga findOrStart(OrderPlaced order, Instant now) {
+        return find(order.orderId())
+                .orElseGet(() -> {
+                    // The first command of the new saga is not sent.
+                    var started = decider.start(order, now);
+                    sagas.insert(List.of(started.saga()), now);
+                    sagas.append(List.of(new Logged(order.orderId(), started.log().getFirst())));
+                    return started.saga();
+                });
+    }
+
+    private List<String> allSteps(Saga saga) {
+        return decider.definitionOf(saga).steps().stream()
+                .filter(step -> step.kind() != Step.Kind.CHECK && step.condition().test(saga))
+                .map(Step::name)
+                .toList();
+    }
+
+    private static long nextVersion(Saga saga, long seenVersion) {
+        return Math.max(saga.version(), seenVersion) + LOST_VERSIONS_MAX;
+    }
+
+    private void store(Saga saga, List<LogEntry> log, Instant now) {
+        sagas.update(List.of(saga), now);
+        sagas.append(log.stream().map(entry -> new Logged(saga.orderId(), entry)).toList());
+    }
+}

@@ -1,0 +1,134 @@
+package com.winemall.orchestrator.saga.persistence;
+
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.OrderId;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Repository;
+
+/// Removes sagas that ended long ago from `saga` and `saga_log`, which therefore do not grow with
+/// the years. One row of each stays in `archived_saga`, from which the saga is restored if a
+/// message about its order arrives (ADR 70).
+@Repository
+class SagaArchive {
+
+    /// The log entries of all sagas, archived or not. It is meant to be filtered by `order_id`.
+    static final String LOG_ENTRIES =
+            """
+            (select order_id, id, at, kind, state, step, direction, command_id, attempt, reason, note,
+                    actor, message_type, message
+             from saga_log
+             union all
+             select order_id, id, at, kind, entry.state, step, null, null, null, entry.reason, null,
+                    null, message_type, message
+             from archived_saga, jsonb_to_recordset(timeline) as entry (
+                 id bigint, at timestamptz, kind text, state text, step text, reason text, message_type text,
+                 message jsonb)) as entries
+            """;
+
+    private static final Duration KEPT_FOR = Duration.ofDays(90);
+    private static final int BATCH_MAX = 500;
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    SagaArchive(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /// The first run waits until a rolling update is over, because instances of earlier versions do
+    /// not know the archive.
+    @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
+    void archiveOld() {
+        var before = clock.instant().minus(KEPT_FOR);
+        var archived = archive(before, new UUID(0, 0));
+        while (archived.size() == BATCH_MAX) {
+            archived = archive(before, archived.getLast());
+        }
+    }
+
+    /// Commands, resends, stale replies and the names and notes of operators are not kept.
+    ///
+    /// @param after the last order of the batch before
+    /// @return the archived orders, sorted by id
+    private List<UUID> archive(Instant before, UUID after) {
+        return jdbc.sql(
+                        """
+                        with old as (
+                            delete from saga
+                            where order_id = any(array(
+                                select order_id from saga
+                                where order_id > :after and updated_at < :before and ended_at is not null
+                                order by order_id
+                                limit :max
+                                for update skip locked))
+                            returning order_id, customer_id, definition_version, state, reason,
+                                      order_version, version, order_placed, data, created_at, updated_at,
+                                      ended_at),
+                        entries as (
+                            delete from saga_log
+                            where order_id = any(array(select order_id from old))
+                            returning order_id, id, at, kind, state, step, reason, message_type, message),
+                        timelines as (
+                            select order_id,
+                                   jsonb_agg(jsonb_strip_nulls(to_jsonb(entries) - 'order_id') order by id)
+                                       as timeline
+                            from entries
+                            where kind not in ('COMMAND', 'RESENT', 'STALE_REPLY')
+                            group by order_id),
+                        archived as (
+                            insert into archived_saga (
+                                order_id, customer_id, definition_version, state, reason, order_version,
+                                version, order_placed, data, created_at, updated_at, ended_at, timeline)
+                            select order_id, customer_id, definition_version, state, reason, order_version,
+                                   version, order_placed, data, created_at, updated_at, ended_at,
+                                   coalesce(timeline, '[]')
+                            from old left join timelines using (order_id))
+                        select order_id from old order by order_id
+                        """)
+                .param("before", utc(before))
+                .param("after", after)
+                .param("max", BATCH_MAX)
+                .query((row, _) -> row.getObject("order_id", UUID.class))
+                .list();
+    }
+
+    /// Moves sagas back into `saga` and `saga_log`, in the caller's transaction. Sagas that another
+    /// transaction has restored meanwhile are skipped.
+    void restore(Collection<OrderId> orders) {
+        jdbc.sql(
+                        """
+                        with archived as (
+                            delete from archived_saga
+                            where order_id = any(:orders::uuid[])
+                            returning order_id, customer_id, definition_version, state, reason,
+                                      order_version, version, order_placed, data, created_at, updated_at,
+                                      ended_at, timeline),
+                        entries as (
+                            insert into saga_log (order_id, id, at, kind, state, step, reason, message_type, message)
+                            overriding system value
+                            select order_id, id, at, kind, entry.state, step, entry.reason, message_type, message
+                            from archived, jsonb_to_recordset(timeline) as entry (
+                                id bigint, at timestamptz, kind text, state text, step text, reason text,
+                                message_type text, message jsonb))
+                        insert into saga (
+                            order_id, customer_id, definition_version, state, reason, order_version, version,
+                            order_placed, data, created_at, updated_at, ended_at, attempts, paused)
+                        select order_id, customer_id, definition_version, state, reason, order_version, version,
+                               order_placed, data, created_at, updated_at, ended_at, 0, false
+                        from archived
+                        """)
+                .param("orders", texts(orders, OrderId::value))
+                .update();
+    }
+}

@@ -1,0 +1,108 @@
+package com.winemall.orchestrator.databases;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import com.winemall.orchestrator.databases.DatabasesController.Databases;
+import com.winemall.orchestrator.services.ServiceAddresses;
+import com.winemall.starter.database.DatabaseState;
+import com.winemall.starter.database.RewindResolution;
+import com.winemall.starter.instances.Instances;
+import com.winemall.starter.rewind.Rewind;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.client.RestClient;
+import tools.jackson.databind.json.JsonMapper;
+
+class DatabasesControllerTest {
+
+    private static final String TOKEN = "Bearer token";
+    private static final Rewind REWIND =
+            new Rewind(UUID.randomUUID(), Instant.EPOCH, Instant.EPOCH.plusSeconds(3));
+    private static final DatabaseState REWOUND =
+            new DatabaseState("product-service", REWIND, List.of());
+    private static final DatabaseState WELL = new DatabaseState("product-service", null, List.of());
+    private static final RewindResolution REASON = new RewindResolution("repaired");
+
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final HttpServer products =
+            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final DatabasesController controller;
+
+    DatabasesControllerTest() throws IOException {
+        var answers =
+                Map.of(
+                        "/database",
+                        REWOUND,
+                        "/database/rewinds/" + REWIND.id() + "/resolution",
+                        WELL);
+        products.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        requests.add(
+                                exchange.getRequestHeaders().getFirst("Authorization")
+                                        + " "
+                                        + new String(
+                                                exchange.getRequestBody().readAllBytes(), UTF_8));
+                        var answer = answers.get(exchange.getRequestURI().getPath());
+                        exchange.getResponseHeaders().set("Content-Type", "application/json");
+                        exchange.sendResponseHeaders(answer == null ? 404 : 200, 0);
+                        exchange.getResponseBody()
+                                .write(JsonMapper.shared().writeValueAsBytes(answer));
+                    }
+                });
+        products.start();
+        var services =
+                Map.of(
+                        "product-service",
+                                Instances.valueOf(
+                                        "http://127.0.0.1:" + products.getAddress().getPort()),
+                        "order-service", Instances.valueOf("http://127.0.0.1:1"));
+        controller = new DatabasesController(new ServiceAddresses(services), RestClient.builder());
+    }
+
+    @AfterEach
+    void close() {
+        products.stop(0);
+    }
+
+    @Test
+    void a_service_that_does_not_answer_is_named_beside_the_others() {
+        assertThat(controller.list(TOKEN))
+                .isEqualTo(new Databases(List.of(REWOUND), List.of("order-service")));
+    }
+
+    @Test
+    void a_resolution_reaches_its_service_with_the_token_of_the_administrator() {
+        assertThat(controller.resolve("product-service", REWIND.id(), REASON, TOKEN))
+                .isEqualTo(WELL);
+        assertThat(requests).containsExactly("Bearer token {\"reason\":\"repaired\"}");
+    }
+
+    @Test
+    void a_resolution_that_cannot_be_made_says_why() {
+        assertRefused("product-service", CommonProblem.NOT_FOUND);
+        assertRefused("wine-service", CommonProblem.NOT_FOUND);
+        assertRefused("order-service", CommonProblem.SERVICE_UNAVAILABLE);
+    }
+
+    private void assertRefused(String service, Problem problem) {
+        assertThatThrownBy(() -> controller.resolve(service, UUID.randomUUID(), REASON, TOKEN))
+                .isInstanceOfSatisfying(
+                        ProblemException.class, e -> assertThat(e.problem()).isEqualTo(problem));
+    }
+}

@@ -1,0 +1,189 @@
+package com.winemall.orchestrator.saga.persistence;
+
+import static com.winemall.orchestrator.OtherServices.WINE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.product.StockCommand.ReturnStock;
+import com.winemall.orchestrator.OrchestratorServiceTest;
+import com.winemall.orchestrator.OtherServices;
+import com.winemall.orchestrator.saga.Decision;
+import com.winemall.orchestrator.saga.LogEntry;
+import com.winemall.orchestrator.saga.SagaHandler;
+import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
+import com.winemall.orchestrator.saga.SagaQueries;
+import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.orchestrator.saga.Sagas;
+import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+@OrchestratorServiceTest
+@Tag("slow")
+class SagaArchiveIT {
+
+    private static final PricedLine BOTTLE = new PricedLine(WINE, "Almaviva", 30_000, 1);
+
+    private final SagaArchive archive;
+    private final SagaHandler handler;
+    private final SagaQueries queries;
+    private final JdbcClient jdbc;
+    private final TestClock clock;
+    private final RestTestClient http;
+    private final OtherServices mall;
+
+    SagaArchiveIT(
+            SagaArchive archive,
+            SagaHandler handler,
+            SagaQueries queries,
+            JdbcClient jdbc,
+            TestClock clock,
+            @LocalServerPort int port) {
+        this.archive = archive;
+        this.handler = handler;
+        this.queries = queries;
+        this.jdbc = jdbc;
+        this.clock = clock;
+        this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+        this.mall = new OtherServices(clock);
+    }
+
+    @AfterAll
+    void close() {
+        mall.close();
+    }
+
+    @Test
+    void only_sagas_that_ended_ninety_days_ago_are_removed_and_their_timelines_stay() {
+        var old = paidOrder();
+        var recent = paidOrder();
+        var open = mall.bringTo(SagaState.AWAIT_STOCK, mall.anOrderThatWaits());
+        var timeline = timeline(old);
+        var saga = queries.find(old.orderId()).orElseThrow().saga();
+
+        archiveAfter(89, recent);
+        archiveAfter(91, open);
+        archiveAfter(91, old);
+
+        assertThat(rows("saga", old) + rows("saga_log", old)).isZero();
+        assertThat(rows("saga", recent) + rows("saga", open)).isEqualTo(2);
+        assertThat(timeline(old)).hasSize(7).isEqualTo(timeline);
+        assertThat(queries.find(old.orderId()).orElseThrow().saga()).isEqualTo(saga);
+        assertThat(queries.log(old.orderId())).noneMatch(it -> it.kind() == LogEntry.Kind.COMMAND);
+    }
+
+    @Test
+    void a_late_copy_of_the_first_event_does_not_start_the_saga_again(@Autowired Sagas sagas) {
+        var order = paidOrder();
+        var saga = queries.find(order.orderId()).orElseThrow().saga();
+        archiveAfter(91, order);
+
+        assertThatThrownBy(() -> sagas.insert(List.of(saga), clock.instant()))
+                .isInstanceOf(ConcurrencyFailureException.class);
+        var decision = handle(order);
+
+        assertThat(decision.verdict()).isEqualTo(Decision.Verdict.REPEATED);
+        assertThat(decision.messages()).noneMatch(ReserveStock.class::isInstance);
+        assertThat(decision.saga()).isEqualTo(saga);
+    }
+
+    @Test
+    void an_archived_order_can_be_given_back_refunded_charged_back_and_cancelled() {
+        var order = paidOrder();
+        var id = order.orderId();
+        var before = timeline(order);
+        var now = clock.instant();
+        var left = List.of(new ReducedLine(WINE, 1, 0));
+
+        archiveAfter(91, order);
+        handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now));
+        archiveAfter(91, order);
+        var reduced =
+                handle(
+                        new OrderReduced(
+                                id,
+                                6,
+                                order.customerId(),
+                                List.of(BOTTLE),
+                                left,
+                                27_500,
+                                now,
+                                null,
+                                null));
+        archiveAfter(91, order);
+        var reductions = queries.reductions(List.of(id));
+        handle(new PaymentChargedBack(id, 7, 1_000, false, now));
+        archiveAfter(91, order);
+        var cancelled = handle(mall.cancelRequest(order));
+
+        assertThat(reduced.messages()).singleElement().isInstanceOf(ReduceStock.class);
+        assertThat(reductions.get(id).left()).isEqualTo(left);
+        assertThat(cancelled.messages()).singleElement().isInstanceOf(ReturnStock.class);
+        assertThat(timeline(order))
+                .startsWith(before.toArray(JsonNode[]::new))
+                .hasSize(before.size() + 4);
+        assertThat(rows("archived_saga", order)).isZero();
+    }
+
+    private OrderPlaced paidOrder() {
+        var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrderWithCoupon());
+        handle(
+                new OrderPaid(
+                        order.orderId(), 4, order.customerId(), 2, 55_000, clock.instant(), null));
+        return order;
+    }
+
+    private Decision handle(OrderEvent event) {
+        return handler.handle(List.of(new EventReceived(event))).getFirst().orElseThrow();
+    }
+
+    private void archiveAfter(int days, OrderPlaced order) {
+        jdbc.sql(
+                        "update saga set updated_at = updated_at - ? * interval '1 day' where order_id = ?")
+                .params(days, order.orderId().value())
+                .update();
+        archive.archiveOld();
+    }
+
+    private int rows(String table, OrderPlaced order) {
+        return jdbc.sql("select count(*) from " + table + " where order_id = ?")
+                .param(order.orderId().value())
+                .query(Integer.class)
+                .single();
+    }
+
+    private List<JsonNode> timeline(OrderPlaced order) {
+        var body =
+                http.get()
+                        .uri("/api/orders/" + order.orderId() + "/timeline")
+                        .header(
+                                "Authorization",
+                                "Bearer " + TestTokens.customer(order.customerId()))
+                        .exchange()
+                        .expectStatus()
+                        .isOk()
+                        .returnResult(String.class)
+                        .getResponseBody();
+        return JsonMapper.shared().readTree(body).valueStream().toList();
+    }
+}

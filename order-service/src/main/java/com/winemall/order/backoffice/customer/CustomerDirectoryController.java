@@ -1,0 +1,110 @@
+package com.winemall.order.backoffice.customer;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.Buyers.Buyer;
+import com.winemall.order.shop.MemberDirectory;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The list of all customers: their accounts from user-service, with what they have bought here.
+@RestController
+@RequestMapping("/api/customers")
+class CustomerDirectoryController {
+
+    private final MemberDirectory directory;
+    private final Buyers buyers;
+
+    CustomerDirectoryController(MemberDirectory directory, Buyers buyers) {
+        this.directory = directory;
+        this.buyers = buyers;
+    }
+
+    @Operation(summary = "List the customers with what they have spent")
+    @GetMapping("/directory")
+    PageOf<ListedCustomer> customerDirectory(
+            CustomerFilter filter, @Valid Paging paging, HttpServletRequest request) {
+        paging.refuseAfter();
+        var authorization = request.getHeader(HttpHeaders.AUTHORIZATION);
+        var sort = filter.sort() == null ? Sort.NEWEST : filter.sort();
+        // An order by purchases needs all ids. For the others, those up to the page's end suffice.
+        boolean isByPurchases = sort == Sort.SPENT || sort == Sort.LAST_ORDER;
+        var matches =
+                directory.matching(
+                        filter.group(),
+                        filter.only(),
+                        sort == Sort.NAME,
+                        isByPurchases ? null : Math.toIntExact(paging.offset() + paging.size()),
+                        authorization);
+        var sorted = isByPurchases ? byPurchases(matches.ids(), sort) : matches.ids().stream();
+        var page = sorted.skip(paging.offset()).limit(paging.size()).toList();
+        return PageOf.of(rows(page, authorization), paging, matches.total());
+    }
+
+    @Operation(summary = "Get what a customer has spent")
+    @GetMapping("/{id}/spending")
+    Spending customerSpending(@PathVariable UUID id) {
+        return Spending.of(
+                buyers.among(List.of(new CustomerId(id))).stream().findAny().orElse(null));
+    }
+
+    /// Customers who have bought nothing come last.
+    private Stream<CustomerId> byPurchases(List<CustomerId> ids, Sort sort) {
+        var order =
+                sort == Sort.SPENT
+                        ? Comparator.comparingLong(Buyer::spent)
+                        : Comparator.comparing(Buyer::lastOrderAt);
+        var bought =
+                buyers.among(ids).stream()
+                        .sorted(order.reversed().thenComparing(Buyer::customerId))
+                        .map(Buyer::customerId);
+        return Stream.concat(bought, ids.stream()).distinct();
+    }
+
+    private List<ListedCustomer> rows(List<CustomerId> ids, String authorization) {
+        var bought =
+                buyers.among(ids).stream().collect(Collectors.toMap(Buyer::customerId, it -> it));
+        return directory.accounts(ids, authorization).stream()
+                .sorted(Comparator.comparingInt(it -> ids.indexOf(it.id())))
+                .map(it -> new ListedCustomer(it, Spending.of(bought.get(it.id()))))
+                .toList();
+    }
+
+    record CustomerFilter(
+            @Nullable UUID group, MemberDirectory.@Nullable Only only, @Nullable Sort sort) {}
+
+    enum Sort {
+        NEWEST,
+        NAME,
+        SPENT,
+        LAST_ORDER
+    }
+
+    record ListedCustomer(MemberDirectory.Account account, Spending spending) {}
+
+    /// @param spent in minor units, less refunds and chargebacks
+    /// @param lastOrderAt absent if the customer has bought nothing
+    record Spending(long spent, int orders, @Nullable Instant lastOrderAt) {
+
+        static Spending of(@Nullable Buyer buyer) {
+            return buyer == null
+                    ? new Spending(0, 0, null)
+                    : new Spending(buyer.spent(), buyer.orders(), buyer.lastOrderAt());
+        }
+    }
+}

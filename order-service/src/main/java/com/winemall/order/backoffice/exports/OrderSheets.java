@@ -1,0 +1,229 @@
+package com.winemall.order.backoffice.exports;
+
+import static com.winemall.order.backoffice.workbooks.Heading.ADDRESS;
+import static com.winemall.order.backoffice.workbooks.Heading.BOTTLES;
+import static com.winemall.order.backoffice.workbooks.Heading.BOX;
+import static com.winemall.order.backoffice.workbooks.Heading.BUYER;
+import static com.winemall.order.backoffice.workbooks.Heading.CARRIER;
+import static com.winemall.order.backoffice.workbooks.Heading.COUNTRY;
+import static com.winemall.order.backoffice.workbooks.Heading.COUPON;
+import static com.winemall.order.backoffice.workbooks.Heading.DELIVERY_COST;
+import static com.winemall.order.backoffice.workbooks.Heading.DISCOUNT;
+import static com.winemall.order.backoffice.workbooks.Heading.EMAIL;
+import static com.winemall.order.backoffice.workbooks.Heading.FULFILMENT;
+import static com.winemall.order.backoffice.workbooks.Heading.GROSS;
+import static com.winemall.order.backoffice.workbooks.Heading.HOLD;
+import static com.winemall.order.backoffice.workbooks.Heading.NET;
+import static com.winemall.order.backoffice.workbooks.Heading.NOTE;
+import static com.winemall.order.backoffice.workbooks.Heading.ORDER_ID;
+import static com.winemall.order.backoffice.workbooks.Heading.ORDER_NUMBER;
+import static com.winemall.order.backoffice.workbooks.Heading.PACKED_AT;
+import static com.winemall.order.backoffice.workbooks.Heading.PHONE;
+import static com.winemall.order.backoffice.workbooks.Heading.PLACED_AT;
+import static com.winemall.order.backoffice.workbooks.Heading.POSTAL_CODE;
+import static com.winemall.order.backoffice.workbooks.Heading.QUANTITY;
+import static com.winemall.order.backoffice.workbooks.Heading.REASON;
+import static com.winemall.order.backoffice.workbooks.Heading.RECIPIENT;
+import static com.winemall.order.backoffice.workbooks.Heading.SKU;
+import static com.winemall.order.backoffice.workbooks.Heading.STATUS;
+import static com.winemall.order.backoffice.workbooks.Heading.STORE;
+import static com.winemall.order.backoffice.workbooks.Heading.SUBTOTAL;
+import static com.winemall.order.backoffice.workbooks.Heading.TRACKING_NUMBER;
+import static com.winemall.order.backoffice.workbooks.Heading.UNIT_PRICE;
+import static com.winemall.order.backoffice.workbooks.Heading.VAT;
+import static com.winemall.order.backoffice.workbooks.Heading.VAT_RATE;
+import static com.winemall.order.backoffice.workbooks.Heading.WINE;
+import static com.winemall.order.backoffice.workbooks.Heading.WINES;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.backoffice.statement.IncludedVat;
+import com.winemall.order.backoffice.workbooks.Heading;
+import com.winemall.order.backoffice.workbooks.StaffWorkbook;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.Order;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Writes orders for people: a sheet with a row for each order, which is also the packing list, and
+/// a sheet with a row for each line. The amounts are what the orders cost now, after reductions.
+record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
+
+    private static final List<Heading> OF_ORDERS =
+            List.of(
+                    ORDER_NUMBER,
+                    PLACED_AT,
+                    STATUS,
+                    BUYER,
+                    EMAIL,
+                    WINES,
+                    BOTTLES,
+                    FULFILMENT,
+                    STORE,
+                    RECIPIENT,
+                    PHONE,
+                    POSTAL_CODE,
+                    ADDRESS,
+                    COUNTRY,
+                    NOTE,
+                    CARRIER,
+                    TRACKING_NUMBER,
+                    BOX,
+                    PACKED_AT,
+                    HOLD,
+                    REASON,
+                    SUBTOTAL,
+                    DISCOUNT,
+                    COUPON,
+                    DELIVERY_COST,
+                    NET,
+                    VAT,
+                    GROSS,
+                    VAT_RATE,
+                    ORDER_ID);
+
+    private static final List<Heading> OF_LINES =
+            List.of(
+                    ORDER_NUMBER,
+                    PLACED_AT,
+                    STATUS,
+                    BUYER,
+                    SKU,
+                    WINE,
+                    QUANTITY,
+                    BOTTLES,
+                    UNIT_PRICE,
+                    DISCOUNT,
+                    NET,
+                    VAT,
+                    GROSS,
+                    VAT_RATE,
+                    ORDER_ID);
+
+    void write() throws IOException {
+        // The search is not repeated for the second sheet, because it might find other orders.
+        List<List<OrderId>> written = new ArrayList<>();
+        file.sheet("Orders", "주문", OF_ORDERS);
+        for (var batch : selection.batches()) {
+            file.names().lookUpBuyers(batch.stream().map(Order::customerId));
+            for (var order : batch) {
+                order(order);
+            }
+            written.add(batch.stream().map(Order::id).toList());
+        }
+        file.sheet("Lines", "품목별 내역", OF_LINES);
+        for (var ids : written) {
+            var batch =
+                    orders.findAll(Set.copyOf(ids)).stream()
+                            .collect(Collectors.toMap(Order::id, it -> it));
+            file.names()
+                    .lookUpSkus(
+                            batch.values().stream()
+                                    .flatMap(it -> it.lines().stream())
+                                    .map(LineItem::productId));
+            for (var id : ids) {
+                lines(Objects.requireNonNull(batch.get(id)));
+            }
+        }
+    }
+
+    private void order(Order order) throws IOException {
+        var words = file.words();
+        var shipment = order.shipment();
+        var wanted = order.fulfilment();
+        var address = wanted == null ? null : wanted.address();
+        long vat = new IncludedVat(vatPercent(order)).add(order.total());
+        file.row(
+                order.id().number(),
+                order.placedAt(),
+                status(order),
+                file.buyer(order.customerId()),
+                file.names().email(order.customerId()),
+                order.linesLeft().stream()
+                        .map(it -> it.quantity() + " × " + words.of(OrderFile.titleOf(it)))
+                        .collect(Collectors.joining("; ")),
+                order.bottles().count(),
+                wanted == null ? null : words.of(wanted.type()),
+                wanted == null ? null : store(wanted),
+                address == null ? null : address.recipient(),
+                address == null ? null : address.phone(),
+                address == null ? null : address.postalCode(),
+                address == null ? null : address.lines(),
+                address == null ? null : address.country(),
+                wanted == null ? null : wanted.note(),
+                shipment == null ? null : shipment.carrier(),
+                shipment == null ? null : String.join("; ", shipment.trackingNumbers()),
+                order.boxId() == null ? null : order.boxId().number(),
+                order.packedAt(),
+                order.hold() == null ? null : words.of(order.hold()),
+                order.reason() == null ? null : words.of(order.reason()),
+                file.money(order.bill().subtotal()),
+                file.money(order.bill().discount()),
+                order.checkout().couponCode(),
+                file.money(order.bill().deliveryCost()),
+                file.money(order.total() - vat),
+                file.money(vat),
+                file.money(order.total()),
+                vatPercent(order),
+                order.id());
+    }
+
+    private void lines(Order order) throws IOException {
+        var vat = new IncludedVat(vatPercent(order));
+        for (var line : order.linesLeft()) {
+            line(order, line, line.price(), vat.add(line.price()));
+        }
+        long delivery = order.bill().deliveryCost();
+        if (delivery != 0) {
+            line(order, null, delivery, vat.add(delivery));
+        }
+    }
+
+    /// @param line null for the delivery
+    private void line(Order order, @Nullable LineItem line, long gross, long vat)
+            throws IOException {
+        file.row(
+                order.id().number(),
+                order.placedAt(),
+                status(order),
+                file.buyer(order.customerId()),
+                line == null ? null : file.names().sku(line.productId()),
+                line == null ? file.words().delivery() : file.words().of(OrderFile.titleOf(line)),
+                line == null ? null : line.quantity(),
+                line == null ? null : line.bottles().count(),
+                line == null ? null : file.money(line.unitPrice()),
+                line == null ? null : file.money(line.discount()),
+                file.money(gross - vat),
+                file.money(vat),
+                file.money(gross),
+                vatPercent(order),
+                order.id());
+    }
+
+    private String status(Order order) {
+        return order.isRefunded()
+                ? file.words().of("Refunded", "환불 완료")
+                : file.words().of(order.status());
+    }
+
+    /// Returns null for a delivery, and for a store that the merchant has removed.
+    private @Nullable String store(Fulfilment wanted) {
+        var id = wanted.storeId();
+        return file.shop().pickup().stores().stream()
+                .filter(it -> id != null && it.id().equals(id.value()))
+                .map(it -> file.words().of(it.name().en(), it.name().ko()))
+                .findAny()
+                .orElse(null);
+    }
+
+    private static @Nullable BigDecimal vatPercent(Order order) {
+        return order.conditions() == null ? null : order.conditions().vatPercent();
+    }
+}

@@ -1,0 +1,114 @@
+package com.winemall.order.backoffice.reports;
+
+import com.winemall.contracts.EventId;
+import com.winemall.order.backoffice.statement.MoneyMovements;
+import com.winemall.order.backoffice.workbooks.Workbooks;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.KnownParameters;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.LocalDate;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
+
+@RestController
+class SalesReportController {
+
+    private static final String PATH = "/api/reports/sales";
+
+    private final MoneyMovements movements;
+    private final SalesReports reports;
+    private final Workbooks workbooks;
+    private final CurrentSettings settings;
+
+    SalesReportController(
+            MoneyMovements movements,
+            SalesReports reports,
+            Workbooks workbooks,
+            CurrentSettings settings) {
+        this.movements = movements;
+        this.reports = reports;
+        this.workbooks = workbooks;
+        this.settings = settings;
+    }
+
+    /// @param limit the most rows of each list
+    @Operation(summary = "Report what was sold, by wine, customer, release and day")
+    @GetMapping(path = PATH, produces = MediaType.APPLICATION_JSON_VALUE)
+    SalesReport sales(
+            Caller caller,
+            HttpServletRequest request,
+            SalesFilter filter,
+            @RequestParam(defaultValue = "100") @Min(1) @Max(10_000) int limit) {
+        KnownParameters.require(request, "from", "until", "eventId", "limit");
+        return reports.of(scope(filter), workbooks.names(caller, request), limit);
+    }
+
+    /// The workbook has all rows, and the lines of all payments and refunds.
+    @GetMapping(path = PATH, produces = XlsxWriter.TYPE)
+    ResponseEntity<StreamingResponseBody> workbook(
+            Caller caller, HttpServletRequest request, SalesFilter filter) {
+        KnownParameters.require(request, "from", "until", "eventId", "limit");
+        var scope = scope(filter);
+        return workbooks.download(
+                "sales.xlsx",
+                caller,
+                request,
+                file ->
+                        new SalesSheets(
+                                        reports.of(scope, file.names(), Integer.MAX_VALUE),
+                                        scope.ledger(),
+                                        file)
+                                .write());
+    }
+
+    private SalesReports.Scope scope(SalesFilter filter) {
+        var from = filter.from();
+        var until = filter.until();
+        var id = filter.eventId() == null ? null : new EventId(filter.eventId());
+        var sale =
+                id == null
+                        ? null
+                        : reports.sale(id)
+                                .orElseThrow(() ->
+                                        ProblemException.invalid(
+                                                "eventId",
+                                                "must be the id of a release or an allocation"));
+        if (from != null && until != null) {
+            return new SalesReports.Scope(
+                    from,
+                    until,
+                    sale,
+                    movements.ledger(Days.ofAtMostAYear(from, until, settings.get().zone()), id));
+        }
+        if (sale == null || from != null || until != null) {
+            throw ProblemException.invalid(
+                    from == null ? "from" : "until",
+                    "must be given; only with eventId may both days be left out");
+        }
+        return new SalesReports.Scope(null, null, sale, movements.ledger(new Days(null, null), id));
+    }
+
+    /// @param from the first day, in the shop's zone
+    /// @param until the last day
+    /// @param eventId only the orders of this release or allocation
+    @ParameterObject
+    record SalesFilter(
+            @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,
+            @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate until,
+            @Nullable UUID eventId) {}
+}

@@ -1,0 +1,62 @@
+package com.winemall.order.backoffice.reports;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.backoffice.statement.Booking;
+import com.winemall.order.backoffice.statement.Split;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Adds up bookings by wine, by customer, by sale and by day. Each of the four has the same total.
+final class SalesTally {
+
+    private final ZoneId zone;
+
+    SalesFigures total = SalesFigures.ZERO;
+    final Map<ProductId, SalesFigures> byWine = new LinkedHashMap<>();
+    final Map<Split.NoWine, SalesFigures> withoutWine = new EnumMap<>(Split.NoWine.class);
+    final Map<CustomerId, SalesFigures> byCustomer = new LinkedHashMap<>();
+    final Map<EventId, SalesFigures> bySale = new LinkedHashMap<>();
+    SalesFigures outsideSales = SalesFigures.ZERO;
+    final SortedMap<LocalDate, SalesFigures> byDay = new TreeMap<>();
+
+    /// The title of each wine in its latest booking.
+    final Map<ProductId, LocalizedText> titles = new HashMap<>();
+
+    /// @param zone in which a day ends
+    SalesTally(ZoneId zone) {
+        this.zone = zone;
+    }
+
+    void add(Booking booking) {
+        var lines = booking.lines();
+        var figures = SalesFigures.of(booking.kind(), lines);
+        total = total.plus(figures);
+        byCustomer.merge(booking.customerId(), figures, SalesFigures::plus);
+        byDay.merge(LocalDate.ofInstant(booking.at(), zone), figures, SalesFigures::plus);
+        if (booking.eventId() == null) {
+            outsideSales = outsideSales.plus(figures);
+        } else {
+            bySale.merge(booking.eventId(), figures, SalesFigures::plus);
+        }
+        for (var line : lines) {
+            var ofLine = SalesFigures.of(booking.kind(), List.of(line));
+            switch (line.subject()) {
+                case Split.Wine wine -> {
+                    byWine.merge(wine.id(), ofLine, SalesFigures::plus);
+                    titles.put(wine.id(), wine.title());
+                }
+                case Split.NoWine other -> withoutWine.merge(other, ofLine, SalesFigures::plus);
+            }
+        }
+    }
+}

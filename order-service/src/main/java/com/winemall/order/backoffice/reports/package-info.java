@@ -1,0 +1,5 @@
+/// What was sold in a period: by wine, by customer, by release and by day.
+@NullMarked
+package com.winemall.order.backoffice.reports;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package com.winemall.order.backoffice.statement;
+
+import static com.winemall.order.backoffice.workbooks.Heading.AT;
+import static com.winemall.order.backoffice.workbooks.Heading.BOTTLES;
+import static com.winemall.order.backoffice.workbooks.Heading.BUYER;
+import static com.winemall.order.backoffice.workbooks.Heading.CURRENCY;
+import static com.winemall.order.backoffice.workbooks.Heading.DISCOUNT;
+import static com.winemall.order.backoffice.workbooks.Heading.GROSS;
+import static com.winemall.order.backoffice.workbooks.Heading.KIND;
+import static com.winemall.order.backoffice.workbooks.Heading.NET;
+import static com.winemall.order.backoffice.workbooks.Heading.ORDER_ID;
+import static com.winemall.order.backoffice.workbooks.Heading.ORDER_NUMBER;
+import static com.winemall.order.backoffice.workbooks.Heading.QUANTITY;
+import static com.winemall.order.backoffice.workbooks.Heading.REFERENCE;
+import static com.winemall.order.backoffice.workbooks.Heading.SKU;
+import static com.winemall.order.backoffice.workbooks.Heading.UNIT_PRICE;
+import static com.winemall.order.backoffice.workbooks.Heading.VAT;
+import static com.winemall.order.backoffice.workbooks.Heading.VAT_RATE;
+import static com.winemall.order.backoffice.workbooks.Heading.WINE;
+
+import com.winemall.order.backoffice.statement.Booking.Kind;
+import com.winemall.order.backoffice.statement.Split.NoWine;
+import com.winemall.order.backoffice.statement.Split.Wine;
+import com.winemall.order.backoffice.workbooks.StaffWorkbook;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/// Writes the sheets of the statement. The workbook of sales has the sheet of lines, too.
+public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
+
+    /// Writes a row for each movement, and a sheet with their sums.
+    void movementsAndSums() throws IOException {
+        Map<Kind, Sum> sums = new EnumMap<>(Kind.class);
+        file.sheet(
+                "Payments and refunds",
+                "결제·환불 내역",
+                List.of(
+                        AT,
+                        KIND,
+                        ORDER_NUMBER,
+                        BUYER,
+                        NET,
+                        VAT,
+                        GROSS,
+                        VAT_RATE,
+                        CURRENCY,
+                        ORDER_ID,
+                        REFERENCE));
+        for (var batch : ledger.batches()) {
+            file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
+            for (var it : batch.stream().filter(booking -> booking.amount() != 0).toList()) {
+                file.row(
+                        it.at(),
+                        nameOf(it.kind()),
+                        it.orderId().number(),
+                        file.buyer(it.customerId()),
+                        file.money(it.amount() - it.vat()),
+                        file.money(it.vat()),
+                        file.money(it.amount()),
+                        it.vatPercent(),
+                        file.currency(),
+                        it.orderId(),
+                        it.reference());
+                sums.merge(it.kind(), new Sum(it.amount(), it.vat()), Sum::plus);
+            }
+        }
+        file.sheet("Sums", "합계", List.of(KIND, NET, VAT, GROSS, CURRENCY));
+        for (var kind : Kind.values()) {
+            sum(nameOf(kind), sums.getOrDefault(kind, Sum.ZERO));
+        }
+        sum(file.words().of("Total", "합계"), sums.values().stream().reduce(Sum.ZERO, Sum::plus));
+    }
+
+    private void sum(String name, Sum sum) throws IOException {
+        file.row(
+                name,
+                file.money(sum.gross() - sum.vat()),
+                file.money(sum.vat()),
+                file.money(sum.gross()),
+                file.currency());
+    }
+
+    /// Writes a row for each wine and each delivery that a movement was for.
+    public void lines() throws IOException {
+        file.sheet(
+                "Lines",
+                "품목별 내역",
+                List.of(
+                        AT,
+                        KIND,
+                        ORDER_NUMBER,
+                        BUYER,
+                        SKU,
+                        WINE,
+                        QUANTITY,
+                        BOTTLES,
+                        UNIT_PRICE,
+                        DISCOUNT,
+                        NET,
+                        VAT,
+                        GROSS,
+                        VAT_RATE,
+                        ORDER_ID));
+        for (var batch : ledger.batches()) {
+            file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
+            file.names()
+                    .lookUpSkus(
+                            batch.stream()
+                                    .flatMap(it -> it.split().shares().keySet().stream())
+                                    .filter(Wine.class::isInstance)
+                                    .map(it -> ((Wine) it).id()));
+            for (var booking : batch) {
+                for (var line : booking.lines()) {
+                    line(booking, line);
+                }
+            }
+        }
+    }
+
+    private void line(Booking booking, Booking.Line line) throws IOException {
+        var wine = line.subject() instanceof Wine it ? it : null;
+        file.row(
+                booking.at(),
+                nameOf(booking.kind()),
+                booking.orderId().number(),
+                file.buyer(booking.customerId()),
+                wine == null ? null : file.names().sku(wine.id()),
+                nameOf(line.subject()),
+                wine == null ? null : line.units(),
+                wine == null ? null : line.bottles(),
+                wine == null ? null : file.money(wine.unitPrice()),
+                wine == null ? null : file.money(line.discount()),
+                file.money(line.amount() - line.vat()),
+                file.money(line.vat()),
+                file.money(line.amount()),
+                booking.vatPercent(),
+                booking.orderId());
+    }
+
+    public String nameOf(Split.Subject subject) {
+        return switch (subject) {
+            case Wine wine -> file.words().of(wine.title());
+            case NoWine.DELIVERY -> file.words().delivery();
+            case NoWine.OTHER -> file.words().of("Other amounts", "기타 금액");
+        };
+    }
+
+    private String nameOf(Kind kind) {
+        return switch (kind) {
+            case PAYMENT -> file.words().of("Payment", "결제");
+            case REFUND -> file.words().of("Refund", "환불");
+            case REFUND_BY_STAFF -> file.words().of("Refund paid by staff", "직접 지급한 환불");
+            case CHARGEBACK -> file.words().of("Chargeback", "차지백");
+        };
+    }
+
+    private record Sum(long gross, long vat) {
+
+        static final Sum ZERO = new Sum(0, 0);
+
+        Sum plus(Sum other) {
+            return new Sum(Math.addExact(gross, other.gross), Math.addExact(vat, other.vat));
+        }
+    }
+}

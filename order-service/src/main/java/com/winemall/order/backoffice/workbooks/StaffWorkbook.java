@@ -1,0 +1,61 @@
+package com.winemall.order.backoffice.workbooks;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.settings.ShopSettings;
+import com.winemall.spreadsheets.XlsxWriter;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A workbook that is being written for one member of staff.
+public final class StaffWorkbook {
+
+    private final XlsxWriter file;
+    private final ShopSettings shop;
+    private final Words words;
+    private final Names names;
+
+    StaffWorkbook(XlsxWriter file, ShopSettings shop, Words words, Names names) {
+        this.file = file;
+        this.shop = shop;
+        this.words = words;
+        this.names = names;
+    }
+
+    /// Begins a sheet with this name in English or in Korean.
+    public void sheet(String en, String ko, List<Heading> headings) throws IOException {
+        file.sheet(words.of(en, ko), headings.stream().map(it -> it.column(words)).toList());
+    }
+
+    /// See [XlsxWriter#row].
+    public void row(@Nullable Object... values) throws IOException {
+        file.row(values);
+    }
+
+    /// Turns minor units into an amount with the decimals of the shop's currency.
+    public BigDecimal money(long amount) {
+        return BigDecimal.valueOf(amount, shop.currency().digits());
+    }
+
+    public String currency() {
+        return shop.region().currency().getCurrencyCode();
+    }
+
+    /// Returns the name of a buyer who was looked up, or says that the account was deleted.
+    public @Nullable String buyer(CustomerId id) {
+        return names.isFormerCustomer(id) ? words.of("Former customer", "탈퇴한 고객") : names.name(id);
+    }
+
+    public ShopSettings shop() {
+        return shop;
+    }
+
+    public Words words() {
+        return words;
+    }
+
+    public Names names() {
+        return names;
+    }
+}

@@ -1,0 +1,97 @@
+package com.winemall.order.fulfilment;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.FulfilmentRules.Outcome;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Orders that travel in one box.
+@Tag(name = "Fulfilment")
+@RestController
+@RequestMapping("/api/orders/{id}/box")
+class BoxController {
+
+    private final OrderBatches batches;
+    private final Orders orders;
+
+    BoxController(OrderBatches batches, Orders orders) {
+        this.batches = batches;
+        this.orders = orders;
+    }
+
+    /// The order gets the other order's address, and has no delivery cost.
+    @Operation(summary = "Add an unpaid order to a paid one that is not packed yet")
+    @PutMapping
+    OrderView add(Caller caller, @PathVariable UUID id, @Valid @RequestBody BoxChoice body) {
+        var added = new OrderId(id);
+        var first = new OrderId(body.orderId());
+        var outcome =
+                batches.changeAndGet(
+                        Set.copyOf(List.of(added, first)),
+                        batch -> add(batch, caller, added, first));
+        return OrderView.of(FulfilmentController.done(id, outcome));
+    }
+
+    private static Optional<Outcome> add(
+            OrderBatch batch, Caller caller, OrderId added, OrderId first) {
+        return batch.find(added)
+                .filter(it -> it.order().customerId().equals(caller.id()))
+                .map(it ->
+                        batch.find(first)
+                                .map(LockedOrder::order)
+                                .map(it.box()::addTo)
+                                .orElseGet(Outcome.BoxClosed::new));
+    }
+
+    @Operation(summary = "List the other orders in an order's box")
+    @GetMapping
+    Box find(Caller caller, @PathVariable UUID id) {
+        var order =
+                orders.find(new OrderId(id))
+                        .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
+                        .orElseThrow(() -> OrderProblem.notFound(id));
+        var boxId = order.boxId();
+        var others =
+                (boxId == null ? List.<Order>of() : orders.inBox(boxId))
+                        .stream()
+                                .filter(it -> !it.id().equals(order.id()) && !it.status().isEnded())
+                                .toList();
+        return new Box(
+                others.stream()
+                        .filter(order::travelsWith)
+                        .map(it -> OrderView.of(it, caller))
+                        .toList(),
+                others.stream()
+                        .filter(it -> !order.travelsWith(it))
+                        .map(it -> OrderView.of(it, caller))
+                        .toList());
+    }
+
+    /// @param orderId of the paid order
+    record BoxChoice(@NotNull UUID orderId) implements StrictBody {}
+
+    /// @param together the orders that are in the same parcel, or are to go into it
+    /// @param apart the orders that are not paid yet, are on hold, or were sent at another time
+    record Box(List<OrderView> together, List<OrderView> apart) {}
+}

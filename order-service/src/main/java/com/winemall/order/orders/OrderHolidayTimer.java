@@ -1,0 +1,45 @@
+package com.winemall.order.orders;
+
+import com.winemall.starter.timer.DueRows;
+import java.time.Duration;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/// While the shop is closed, this timer moves the deadlines to pay and to collect, so that
+/// customers learn them at once. An order that it has missed is moved when it becomes due.
+@Component
+class OrderHolidayTimer implements DueRows {
+
+    private final ShopCalendar calendar;
+    private final Orders orders;
+    private final OrderBatches batches;
+
+    OrderHolidayTimer(ShopCalendar calendar, Orders orders, OrderBatches batches) {
+        this.calendar = calendar;
+        this.orders = orders;
+        this.batches = batches;
+    }
+
+    @Override
+    public String timerName() {
+        return "order-holidays";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public int handleDue(int max) {
+        var running =
+                calendar.closedUntil()
+                        .map(until -> orders.withDeadlineCountingBefore(until, max))
+                        .orElse(Set.of());
+        if (!running.isEmpty()) {
+            batches.changeAll(
+                    running, batch -> batch.all().forEach(it -> it.deadlines().skipClosedDays()));
+        }
+        return running.size();
+    }
+}

@@ -1,0 +1,31 @@
+package com.winemall.order.orders;
+
+import com.winemall.order.orders.core.ClosedDays;
+import com.winemall.order.shop.Holiday;
+import com.winemall.order.shop.Holidays;
+import java.time.Instant;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/// Gives the shop's holidays to the rules of deadlines. It needs no query.
+@Component
+public class ShopCalendar {
+
+    private final Holidays holidays;
+
+    ShopCalendar(Holidays holidays) {
+        this.holidays = holidays;
+    }
+
+    public ClosedDays closedDays() {
+        return new ClosedDays(
+                holidays.begun().stream()
+                        .map(it -> new ClosedDays.Period(it.from(), it.until()))
+                        .toList());
+    }
+
+    /// Returns when the shop opens again, or empty while it is open.
+    public Optional<Instant> closedUntil() {
+        return holidays.inForce().map(Holiday::until);
+    }
+}

@@ -1,0 +1,195 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
+import com.winemall.order.orders.core.FulfilmentRules.Outcome;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Sends several orders of a customer in one box, with one delivery cost and one slip (ADR 60).
+/// Each order keeps its own payment, refunds and saga. A step of the parcel is taken for all orders
+/// in the box, or for none. An order without a box is treated as a box of its own.
+public record BoxRules(Order order, OrderBatch batch) {
+
+    static final String HAS_ADDED_ORDERS =
+            "Other orders travel with this one at no cost. Cancel those first, or ask the shop";
+
+    /// Adds this unpaid order to a paid one that is not packed yet. It gets that order's address,
+    /// and has no delivery cost.
+    ///
+    /// @param first another order of the same batch
+    public Outcome addTo(Order first) {
+        if (order.isAddedToBox() && first.id().equals(order.boxId())) {
+            return new Outcome.Done(order);
+        }
+        if (order.status() != OrderStatus.NOTPAYED) {
+            return new Outcome.WrongStatus(order);
+        }
+        var destination = first.fulfilment();
+        if (destination == null
+                || destination.type() != Fulfilment.Type.DELIVERY
+                || !isOpen(first)) {
+            return new Outcome.BoxClosed();
+        }
+        if (order.bill().subtotal() - order.bill().discount()
+                < batch.settings.payments().chargeMin()) {
+            return new Outcome.TooCheap();
+        }
+        order.choose(destination, 0, batch.now);
+        order.setThresholds(order.thresholds().withoutDelivery());
+        order.setBox(first.id(), batch.now);
+        first.setBox(first.id(), batch.now);
+        batch.events.add(
+                new OrderAddedToBox(
+                        order.id(), order.version(), order.customerId(), first.id(), batch.now));
+        return new Outcome.Done(order);
+    }
+
+    /// An added order cannot take further ones. Otherwise one delivery cost could pay for parcel
+    /// after parcel. Nor can a replacement, because its customer pays no delivery cost.
+    private boolean isOpen(Order first) {
+        return first.customerId().equals(order.customerId())
+                && first.status() == OrderStatus.PREPARING
+                && first.packedAt() == null
+                && first.hold() == null
+                && first.replaces() == null
+                && !first.isAddedToBox();
+    }
+
+    /// Changes the address of all orders in the box that have not left the shop.
+    public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
+        var others =
+                batch.othersInBoxOf(order).stream()
+                        .filter(it -> it.status() == OrderStatus.PREPARING || it.awaitsPayment())
+                        .filter(it -> !wanted.equals(it.fulfilment()))
+                        .toList();
+        if (others.stream().anyMatch(it -> it.packedAt() != null)) {
+            return new Outcome.Packed();
+        }
+        if (!byStaff
+                && others.stream().anyMatch(it -> rulesOf(it).changesCountryOfPaidOrder(wanted))) {
+            return new Outcome.CountryIsFixed();
+        }
+        var outcome = rulesOf(order).changeAddress(wanted, byStaff);
+        if (outcome instanceof Outcome.Done) {
+            for (var other : others) {
+                other.changeAddress(wanted, batch.now);
+                if (other.status() == OrderStatus.PREPARING) {
+                    batch.events.add(OrderEvents.addressChanged(other, byStaff));
+                }
+            }
+        }
+        return outcome;
+    }
+
+    /// Packs the paid orders of the box. One that is on hold stays out, and is sent later.
+    public Outcome pack() {
+        var others = companions();
+        return onHold(others).orElseGet(() -> forAll(others, FulfilmentRules::pack));
+    }
+
+    public Outcome unpack() {
+        return forAll(companions(), FulfilmentRules::unpack);
+    }
+
+    /// An order that shares its box is shipped only when all of the box is marked as packed,
+    /// because a slip may have been printed before an order was added, cancelled or put on hold.
+    public Outcome ship(Order.Shipment shipment) {
+        var others = companions();
+        if (order.boxId() != null
+                && order.status() == OrderStatus.PREPARING
+                && order.hold() == null
+                && Stream.concat(Stream.of(order), others.stream())
+                        .anyMatch(it -> it.packedAt() == null)) {
+            return new Outcome.BoxNotPacked();
+        }
+        return onHold(others).orElseGet(() -> forAll(others, it -> it.ship(shipment)));
+    }
+
+    public Outcome withdrawShipment() {
+        var others = companions();
+        if (order.status() == OrderStatus.SHIPPING && others.stream().anyMatch(Order::isRefunded)) {
+            return new Outcome.Refunded();
+        }
+        return forAll(others, FulfilmentRules::withdrawShipment);
+    }
+
+    public Outcome deliver() {
+        return forAll(companions(), FulfilmentRules::deliver);
+    }
+
+    public Outcome withdrawDelivery() {
+        return forAll(companions(), FulfilmentRules::withdrawDelivery);
+    }
+
+    /// Returns whether this cancellation would refund the delivery cost of a box that still has
+    /// other paid orders. Staff can cancel nevertheless, and the shop then bears the cost.
+    boolean prevents(Order.Cancellation wanted) {
+        return wanted.reason() == CancelReason.CUSTOMER_REQUEST
+                && order.status() == OrderStatus.PREPARING
+                && !order.isAddedToBox()
+                && batch.othersInBoxOf(order).stream()
+                        .anyMatch(it ->
+                                it.status() == OrderStatus.PREPARING
+                                        || it.status() == OrderStatus.PAYING);
+    }
+
+    /// Is called when the order has ended. If it was packed, the box has to be packed again without
+    /// it. If its customer has cancelled the first order of a box, the unpaid ones get their own
+    /// delivery costs again.
+    void ended() {
+        boolean wasGivenUp =
+                !order.isAddedToBox() && order.reason() == CancelReason.CUSTOMER_REQUEST;
+        if (order.packedAt() == null && !wasGivenUp) {
+            return;
+        }
+        for (var other : batch.othersInBoxOf(order)) {
+            if (other.status() == OrderStatus.PREPARING) {
+                rulesOf(other).unpack();
+            } else if (wasGivenUp && other.status() == OrderStatus.NOTPAYED) {
+                rulesOf(other).choose(Objects.requireNonNull(other.fulfilment()));
+            }
+        }
+    }
+
+    /// Returns the other orders that are in the same parcel as this one, or are to go into it.
+    private List<Order> companions() {
+        return batch.othersInBoxOf(order).stream().filter(order::travelsWith).toList();
+    }
+
+    private static Optional<Outcome> onHold(List<Order> others) {
+        return others.stream()
+                .filter(it -> it.status() == OrderStatus.PREPARING)
+                .flatMap(it -> Stream.ofNullable(it.hold()))
+                .findFirst()
+                .map(Outcome.OnHold::new);
+    }
+
+    /// The others have this order's status, address and shipment, so a step that this order can
+    /// take is possible for them, too. The exception is one that was refunded on its way, and keeps
+    /// its old numbers.
+    private Outcome forAll(List<Order> others, Function<FulfilmentRules, Outcome> step) {
+        var outcome = step.apply(rulesOf(order));
+        if (outcome instanceof Outcome.Done) {
+            for (var other : others) {
+                var its = step.apply(rulesOf(other));
+                if (!(its instanceof Outcome.Done || its instanceof Outcome.Refunded)) {
+                    throw new IllegalStateException(
+                            other.id()
+                                    + " cannot follow "
+                                    + order.id()
+                                    + " in their box: "
+                                    + its.getClass().getSimpleName());
+                }
+            }
+        }
+        return outcome;
+    }
+
+    private FulfilmentRules rulesOf(Order member) {
+        return new FulfilmentRules(member, batch);
+    }
+}

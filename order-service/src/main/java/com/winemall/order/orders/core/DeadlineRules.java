@@ -1,0 +1,130 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.QuietHours;
+import com.winemall.order.orders.core.ExtensionRules.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Moves the deadline to pay or to collect an order if its customer cannot use the time, or if
+/// staff give more. A deadline never moves back, because its customer has been told.
+public record DeadlineRules(Order order, OrderBatch batch) {
+
+    /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
+    private static final Duration AHEAD_MAX = Duration.ofDays(90);
+
+    /// Moves the deadline by the closed days that it has not been moved for yet. A time to pay of
+    /// less than an hour stays as it is, because it is for a customer who is at the screen.
+    ///
+    /// @return whether the deadline moves; that of a payment does so when product-service has
+    ///   replied
+    public boolean skipClosedDays() {
+        boolean isReady = order.status() == OrderStatus.READY;
+        if (!isReady && order.status() != OrderStatus.NOTPAYED) {
+            return false;
+        }
+        var closed = batch.closedDays();
+        var since = Objects.requireNonNullElse(order.deadlineCountsFrom(), order.placedAt());
+        if (!closed.lastEnd().isAfter(since)) {
+            return false;
+        }
+        order.countDeadlineFrom(closed.lastEnd());
+        var deadline = deadline();
+        var later = closed.postpone(deadline, since);
+        boolean moves =
+                later.isAfter(deadline)
+                        && (isReady
+                                || QuietHours.isLong(Duration.between(order.placedAt(), deadline)));
+        if (moves) {
+            moveTo(later);
+        }
+        return moves;
+    }
+
+    /// Sets the later deadline that staff have chosen. Other customers who wait for the wine do not
+    /// prevent it.
+    ///
+    /// @return [Outcome.Unanswered] if a request is sent to product-service
+    public Outcome extendTo(Instant later) {
+        boolean isReady = order.status() == OrderStatus.READY;
+        if (!isReady && (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now))) {
+            return new Outcome.WrongStatus(order);
+        }
+        var told = isReady ? deadline() : order.paymentDueAt();
+        if (later.equals(told)) {
+            return new Outcome.Extended(order);
+        }
+        var latest = batch.now.plus(AHEAD_MAX);
+        if (later.isBefore(deadline()) || later.isAfter(latest)) {
+            return new Outcome.OutOfRange(deadline(), latest);
+        }
+        moveTo(later);
+        return isReady ? new Outcome.Extended(order) : new Outcome.Unanswered(order);
+    }
+
+    /// Starts the time to collect an order, and returns its end.
+    Instant startTimeToCollect() {
+        var closed = batch.closedDays();
+        order.countDeadlineFrom(Collections.max(List.of(batch.now, closed.lastEnd())));
+        return closed.postpone(
+                batch.now.plus(batch.settings.fulfilment().collectWithin()), batch.now);
+    }
+
+    /// Returns whether the shop refuses to hand the order over for now, and may do so later. The
+    /// time to collect it does not end meanwhile.
+    boolean isSuspended() {
+        return order.hold() == FulfilmentHold.DISPUTE
+                || order.hold() == FulfilmentHold.REVIEW
+                || order.hold() == FulfilmentHold.IN_DOUBT;
+    }
+
+    /// Sets or clears the order's hold. If the order can be collected again after that, its
+    /// customer has the whole time to collect it again.
+    void setHold(@Nullable FulfilmentHold hold) {
+        changeHold(() -> order.setHold(hold, batch.now));
+    }
+
+    /// Has the same effect on the time to collect as [#setHold].
+    void setInDoubt(boolean inDoubt) {
+        changeHold(() -> order.setInDoubt(inDoubt));
+    }
+
+    private void changeHold(Runnable change) {
+        boolean wasSuspended = isSuspended();
+        change.run();
+        if (order.status() != OrderStatus.READY || !wasSuspended || isSuspended()) {
+            return;
+        }
+        if (order.hold() == null) {
+            moveTo(Collections.max(List.of(deadline(), startTimeToCollect())));
+        } else {
+            order.setDueAt(deadline());
+        }
+    }
+
+    private Instant deadline() {
+        return order.status() == OrderStatus.READY
+                ? pickup().collectBy()
+                : new ExtensionRules(order, batch).latestDeadline();
+    }
+
+    private void moveTo(Instant later) {
+        if (order.status() != OrderStatus.READY) {
+            new ExtensionRules(order, batch).grant(later);
+            return;
+        }
+        order.makeReady(pickup().until(later), batch.now);
+        // A store that was removed from the settings has no name or hours to tell.
+        batch.settings
+                .fulfilment()
+                .store(pickup().storeId())
+                .ifPresent(store -> batch.events.add(OrderEvents.ready(order, store, true)));
+    }
+
+    private Pickup pickup() {
+        return Objects.requireNonNull(order.pickup());
+    }
+}

@@ -1,0 +1,168 @@
+package com.winemall.order.orders.core;
+
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderCollected;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.order.Purchase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Makes the events of an order's mails again, in case they were lost. Nothing is changed or
+/// published.
+public record RestatementRules(Order order, OrderBatch batch) {
+
+    /// Returns the events, the oldest first.
+    public List<Restated> events() {
+        var payment = batch.payments.find(order);
+        if (payment == null) {
+            return List.of();
+        }
+        List<Restated> events = new ArrayList<>();
+        if (order.status().isInShop() || order.status().hasLeft()) {
+            var paidAt = Objects.requireNonNullElse(payment.capturedAt(), payment.updatedAt());
+            events.add(new Restated("ORDER_PAID", paidAt, paid(payment, paidAt)));
+        }
+        addFulfilment(events);
+        addRefunds(events);
+        addWithdrawals(events);
+        events.sort(Comparator.comparing(Restated::at));
+        return events;
+    }
+
+    /// States what was paid, and so counts the bottles that were refunded since. The discount is
+    /// what the amount leaves of the prices and the delivery cost.
+    private OrderPaid paid(Payment payment, Instant at) {
+        var lines =
+                order.lines().stream()
+                        .map(line -> asPaid(line, at))
+                        .filter(line -> line.quantity() > 0)
+                        .toList();
+        long subtotal =
+                lines.stream()
+                        .mapToLong(it -> Math.multiplyExact(it.unitPrice(), it.quantity()))
+                        .sum();
+        var present =
+                Objects.requireNonNull(
+                        OrderEvents.paid(order, batch.settings.fulfilment()).purchase());
+        return new OrderPaid(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                lines.stream().mapToInt(PricedLine::quantity).sum(),
+                payment.amount(),
+                at,
+                new Purchase(
+                        lines,
+                        Math.max(0, subtotal + order.bill().deliveryCost() - payment.amount()),
+                        present.storeName(),
+                        present.storeAddress(),
+                        present.toAddress(),
+                        present.termsVersion(),
+                        present.deliveryAddress(),
+                        present.replaces()));
+    }
+
+    private PricedLine asPaid(LineItem line, Instant paidAt) {
+        int removed =
+                batch.reductions.of(order).stream()
+                        .filter(reduction -> reduction.requestedAt().isAfter(paidAt))
+                        .flatMap(reduction -> reduction.removed().stream())
+                        .filter(it -> it.productId().equals(line.productId()))
+                        .mapToInt(LineItem::quantity)
+                        .sum();
+        return new PricedLine(
+                line.productId(),
+                Objects.requireNonNull(line.name()),
+                line.unitPrice(),
+                line.quantity() + removed,
+                line.nameKo(),
+                line.packSize());
+    }
+
+    /// Only the present step is restated, because an earlier pick-up code or tracking number is of
+    /// no use.
+    private void addFulfilment(List<Restated> events) {
+        var at = order.updatedAt();
+        if (order.status() == OrderStatus.READY) {
+            var pickup = Objects.requireNonNull(order.pickup());
+            var item = "ORDER_READY " + pickup.collectBy().getEpochSecond();
+            batch.settings
+                    .fulfilment()
+                    .store(pickup.storeId())
+                    .ifPresent(store ->
+                            events.add(
+                                    new Restated(
+                                            item, at, OrderEvents.ready(order, store, false))));
+        } else if (order.status() == OrderStatus.SHIPPING) {
+            var shipment = Objects.requireNonNull(order.shipment());
+            events.add(
+                    new Restated(
+                            "ORDER_SHIPPED " + shipment.trackingNumber(),
+                            at,
+                            OrderEvents.shipped(order, shipment, false)));
+        } else if (order.status() == OrderStatus.COLLECTED) {
+            var collectedAt = Objects.requireNonNullElse(order.receivedAt(), at);
+            events.add(
+                    new Restated(
+                            "ORDER_COLLECTED",
+                            collectedAt,
+                            new OrderCollected(
+                                    order.id(), order.version(), order.customerId(), collectedAt)));
+        }
+    }
+
+    /// Refunds of the same amount are numbered. The timeline tells refunds apart by their versions,
+    /// so each gets that of its reduction, which no event about a refund has had.
+    private void addRefunds(List<Restated> events) {
+        var rules = new RefundRules(order, batch);
+        Map<Long, Integer> counts = new HashMap<>();
+        for (var refund : batch.refunds.of(order)) {
+            if (refund.state() == RefundState.REFUNDED || refund.state() == RefundState.SETTLED) {
+                int number = counts.merge(refund.amount(), 1, Integer::sum);
+                var reduction = rules.reductionOf(refund);
+                long version = reduction == null ? order.version() : reduction.orderVersion();
+                events.add(
+                        new Restated(
+                                "ORDER_REFUNDED " + refund.amount() + " " + number,
+                                refund.since(),
+                                OrderEvents.refunded(
+                                        order, version, refund, reduction, rules.isNothingKept())));
+            }
+        }
+    }
+
+    /// A withdrawal that was received in parts has several rows with the same time.
+    private void addWithdrawals(List<Restated> events) {
+        batch.withdrawals.of(order).stream()
+                .collect(Collectors.groupingBy(Withdrawal::requestedAt))
+                .forEach((at, parts) -> {
+                    var line =
+                            new WithdrawalRules(order, batch)
+                                    .lineOf(
+                                            parts.getFirst().productId(),
+                                            parts.stream().mapToInt(Withdrawal::quantity).sum());
+                    events.add(
+                            new Restated(
+                                    "WITHDRAWAL_CONFIRMED " + at.toEpochMilli(),
+                                    at,
+                                    new WithdrawalRequested(
+                                            order.id(),
+                                            order.version(),
+                                            order.customerId(),
+                                            line,
+                                            at)));
+                });
+    }
+
+    /// @param item the name of the event's mail in the audit's list `due-mails`
+    /// @param at when it happened
+    public record Restated(String item, Instant at, OrderEvent event) {}
+}

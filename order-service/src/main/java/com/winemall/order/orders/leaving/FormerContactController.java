@@ -1,0 +1,34 @@
+package com.winemall.order.orders.leaving;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Contact;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+@Tag(name = "Customer")
+@RestController
+class FormerContactController {
+
+    private final FormerContacts contacts;
+
+    FormerContactController(FormerContacts contacts) {
+        this.contacts = contacts;
+    }
+
+    /// The shop has it only while it may owe the customer money.
+    @Operation(summary = "Get the contact of a customer who has deleted the account")
+    @GetMapping("/api/customers/{id}/contact")
+    Contact contact(@PathVariable UUID id) {
+        return contacts.of(new CustomerId(id))
+                .orElseThrow(() ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND,
+                                "The shop keeps no contact of a former customer " + id));
+    }
+}

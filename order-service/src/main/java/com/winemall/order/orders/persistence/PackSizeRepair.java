@@ -1,0 +1,28 @@
+package com.winemall.order.orders.persistence;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
+import com.winemall.starter.audit.CopyRepair;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.support.TransactionOperations;
+
+@Configuration(proxyBeanMethods = false)
+class PackSizeRepair {
+
+    /// The one missing item is `PACK_SIZE` and the number of bottles.
+    @Bean
+    CopyRepair correctPackSize(PackSizeCopies copies, TransactionOperations transaction) {
+        return new CopyRepair(
+                "pack-size",
+                gap -> {
+                    int bottles =
+                            Integer.parseInt(
+                                    gap.missing().iterator().next().replace("PACK_SIZE ", ""));
+                    var event =
+                            new PackSizeChanged(
+                                    new ProductId(gap.id()), gap.originalVersion(), bottles);
+                    transaction.executeWithoutResult(_ -> copies.replace(event));
+                });
+    }
+}

@@ -1,0 +1,103 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.orders.OrderLimits;
+import com.winemall.order.orders.RaisedLimits;
+import com.winemall.order.orders.RaisedLimits.RaisedLimit;
+import com.winemall.order.shop.Members;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets the merchant allow a customer more unpaid bottles, for a large order.
+@Tag(name = "Customer")
+@RestController
+@RequestMapping("/api/customers/{id}/unpaid-limit")
+class UnpaidLimitController {
+
+    private static final Logger log = LoggerFactory.getLogger(UnpaidLimitController.class);
+
+    private final RaisedLimits raised;
+    private final OrderLimits limits;
+    private final Members members;
+    private final Clock clock;
+
+    UnpaidLimitController(RaisedLimits raised, OrderLimits limits, Members members, Clock clock) {
+        this.raised = raised;
+        this.limits = limits;
+        this.members = members;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Get how many unpaid bottles a customer may have")
+    @GetMapping
+    UnpaidLimit find(@PathVariable UUID id) {
+        return new UnpaidLimit(
+                limits.unpaidBottlesMax(), raised.of(new CustomerId(id)).orElse(null));
+    }
+
+    @Operation(summary = "Raise a customer's limit of unpaid bottles")
+    @PutMapping
+    UnpaidLimit raise(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewUnpaidLimit body) {
+        var customer = new CustomerId(id);
+        if (body.bottlesMax() <= limits.unpaidBottlesMax()) {
+            throw ProblemException.invalid(
+                    "bottlesMax",
+                    "must be more than the shop's limit of " + limits.unpaidBottlesMax());
+        }
+        if (members.withIds(List.of(customer), request.getHeader(HttpHeaders.AUTHORIZATION))
+                .isEmpty()) {
+            throw new ProblemException(
+                    OrderProblem.CUSTOMER_NOT_FOUND, "There is no customer " + customer);
+        }
+        raised.set(customer, new RaisedLimit(body.bottlesMax(), caller.name(), clock.instant()));
+        log.atInfo()
+                .addKeyValue("customerId", id)
+                .addKeyValue("callerId", caller.id())
+                .addKeyValue("bottlesMax", body.bottlesMax())
+                .log("limit of unpaid bottles raised");
+        return find(id);
+    }
+
+    @Operation(summary = "Apply the shop's limit of unpaid bottles to a customer again")
+    @DeleteMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void reset(Caller caller, @PathVariable UUID id) {
+        raised.remove(List.of(new CustomerId(id)));
+        log.atInfo()
+                .addKeyValue("customerId", id)
+                .addKeyValue("callerId", caller.id())
+                .log("limit of unpaid bottles reset");
+    }
+
+    /// @param shopBottlesMax the limit of all customers; 0 if there is none
+    /// @param raised absent unless this customer has a limit of their own
+    record UnpaidLimit(int shopBottlesMax, @Nullable RaisedLimit raised) {}
+
+    record NewUnpaidLimit(@Min(1) @Max(100_000) int bottlesMax) {}
+}

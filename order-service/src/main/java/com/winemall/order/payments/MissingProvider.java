@@ -1,0 +1,77 @@
+package com.winemall.order.payments;
+
+import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.settings.Providers;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.stereotype.Component;
+
+/// Stands in for the provider of a shop that has none yet, and takes no money.
+///
+/// If a provider's settings were removed, its payments may still be open. All calls about them are
+/// answered with [Unknown], so that they are repeated until the provider is back.
+@Component
+@ConditionalOnProperty(name = Providers.PAYMENTS, havingValue = "NONE")
+class MissingProvider implements PaymentProvider {
+
+    private static final Logger log = LoggerFactory.getLogger(MissingProvider.class);
+    private static final String REASON = "no payment provider is set up";
+
+    MissingProvider() {
+        log.warn("no payment provider is set up, so no order can be paid; see docs/payments.md");
+    }
+
+    @Override
+    public boolean isSetUp() {
+        return false;
+    }
+
+    @Override
+    public Begun begin(Charge charge, URI returnTo) {
+        return new NotDone(REASON);
+    }
+
+    @Override
+    public Authorization authorize(Charge charge, PaymentToken token) {
+        return new NotDone(REASON);
+    }
+
+    @Override
+    public Capture capture(Charge charge) {
+        return new Unknown(REASON);
+    }
+
+    @Override
+    public Release release(Charge charge) {
+        return new Unknown(REASON);
+    }
+
+    @Override
+    public RefundAnswer refund(Charge charge, RefundRequest request) {
+        return new Unknown(REASON);
+    }
+
+    @Override
+    public Found find(Charge charge) {
+        return new Unknown(REASON);
+    }
+
+    /// The ledger is empty, so the audit of a new shop holds.
+    @Override
+    public LedgerPage ledger(Instant from, Instant until, @Nullable String cursor) {
+        return new LedgerPage(List.of(), null);
+    }
+
+    @Override
+    public Notice read(Map<String, String> headers, byte[] body) {
+        return new Unknown(REASON);
+    }
+}

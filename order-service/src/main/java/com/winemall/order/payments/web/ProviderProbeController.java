@@ -1,0 +1,49 @@
+package com.winemall.order.payments.web;
+
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentProvider.LedgerUnavailable;
+import com.winemall.settings.ProviderStatus;
+import com.winemall.settings.ProviderStatus.State;
+import com.winemall.settings.Providers;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.time.Clock;
+import java.time.Duration;
+import org.springframework.core.env.Environment;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The test of payments in the checklist that opens the shop (ADR 62). It reads the last minute of
+/// the provider's ledger, because every provider has one and reading it changes nothing.
+@Tag(name = "Opening")
+@RestController
+class ProviderProbeController {
+
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private final PaymentProvider provider;
+    private final String name;
+    private final Clock clock;
+
+    ProviderProbeController(PaymentProvider provider, Environment environment, Clock clock) {
+        this.provider = provider;
+        this.name = Providers.of(environment).payments().name();
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Ask the payment provider whether it accepts the shop's key")
+    @GetMapping("/api/opening/payments")
+    ProviderStatus askProvider() {
+        if (!provider.isSetUp()) {
+            return new ProviderStatus(name, State.NOT_SET_UP, null);
+        }
+        var now = clock.instant();
+        try {
+            provider.ledger(now.minus(PERIOD), now, null);
+            return new ProviderStatus(name, State.WORKS, null);
+        } catch (LedgerUnavailable e) {
+            return new ProviderStatus(
+                    name, e.isKeyRefused() ? State.KEY_REFUSED : State.NO_ANSWER, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package com.winemall.order.sales.allocation;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.EventId;
+import com.winemall.order.sales.SaleChanges;
+import com.winemall.starter.audit.CopyRepair;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+class OfferRepair {
+
+    /// Each missing item is `ALLOCATION_OFFERED` and the id of a customer.
+    @Bean
+    CopyRepair sendOffersAgain(SaleChanges sales) {
+        return new CopyRepair(
+                "offers",
+                gap -> {
+                    var customers =
+                            gap.missing().stream()
+                                    .map(item ->
+                                            new CustomerId(
+                                                    UUID.fromString(
+                                                            item.replace(
+                                                                    "ALLOCATION_OFFERED ", ""))))
+                                    .collect(Collectors.toSet());
+                    sales.change(
+                            new EventId(gap.id()),
+                            sale -> {
+                                sale.list().offerAgain(customers);
+                                return sale;
+                            });
+                });
+    }
+}

@@ -1,0 +1,93 @@
+package com.winemall.order.settings;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.PaymentStatus;
+import com.winemall.order.settings.SettingsHistory.SettingsChange;
+import com.winemall.settings.ShopSettings;
+import com.winemall.settings.Trial;
+import com.winemall.starter.web.ProblemException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Finds the [OpeningGap]s of this shop. Nothing is ticked off and stored: each gap follows from
+/// the settings and the orders as they are now.
+@Component
+class OpeningChecklist {
+
+    private final SettingsHistory history;
+    private final Orders orders;
+    private final Payments payments;
+    private final Trial trial;
+
+    OpeningChecklist(SettingsHistory history, Orders orders, Payments payments, Trial trial) {
+        this.history = history;
+        this.orders = orders;
+        this.payments = payments;
+        this.trial = trial;
+    }
+
+    Checklist of(ShopSettings shop) {
+        return new Checklist(
+                shop,
+                List.copyOf(gaps(shop)),
+                shop.merchant().missing(shop.law()),
+                orders.newest().map(this::trialOrder).orElse(null));
+    }
+
+    /// Only the first opening needs the checklist.
+    ///
+    /// @param shop the settings before the opening
+    /// @throws ProblemException `CHECKLIST_INCOMPLETE`
+    void requireComplete(ShopSettings shop) {
+        var gaps = hasBeenOpen(shop) ? Set.of() : gaps(shop);
+        if (!gaps.isEmpty()) {
+            throw new ProblemException(
+                    SettingsProblem.CHECKLIST_INCOMPLETE,
+                    "Complete the checklist in the console first",
+                    Map.of("gaps", gaps));
+        }
+    }
+
+    /// A shop that has been open has made its decisions, if only in its properties.
+    private Set<OpeningGap> gaps(ShopSettings shop) {
+        Set<SectionName> decided =
+                hasBeenOpen(shop)
+                        ? EnumSet.allOf(SectionName.class)
+                        : history.lastChanges().stream()
+                                .map(SettingsChange::section)
+                                .collect(Collectors.toSet());
+        return OpeningGap.in(shop, decided, payments.anyCaptured(trial.trial()));
+    }
+
+    private boolean hasBeenOpen(ShopSettings shop) {
+        return shop.opening().open() || history.wasOpenBefore();
+    }
+
+    private TrialOrder trialOrder(Order order) {
+        boolean hasFailed =
+                payments.find(order.id())
+                        .filter(it -> it.status() == PaymentStatus.FAILED)
+                        .isPresent();
+        return new TrialOrder(order.id(), order.status(), hasFailed);
+    }
+
+    /// @param missingParticulars the fields of the seller that the law demands
+    /// @param trialOrder the newest order; absent if there is none
+    record Checklist(
+            ShopSettings settings,
+            List<OpeningGap> gaps,
+            List<String> missingParticulars,
+            @Nullable TrialOrder trialOrder) {}
+
+    /// @param paymentFailed whether the last attempt to pay has failed
+    record TrialOrder(OrderId id, OrderStatus status, boolean paymentFailed) {}
+}

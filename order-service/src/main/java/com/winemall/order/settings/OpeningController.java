@@ -1,0 +1,27 @@
+package com.winemall.order.settings;
+
+import com.winemall.order.settings.OpeningChecklist.Checklist;
+import com.winemall.starter.settings.SettingsCopy;
+import io.swagger.v3.oas.annotations.Operation;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class OpeningController {
+
+    private final SettingsCopy copy;
+    private final OpeningChecklist checklist;
+
+    OpeningController(SettingsCopy copy, OpeningChecklist checklist) {
+        this.copy = copy;
+        this.checklist = checklist;
+    }
+
+    @Operation(summary = "Get what keeps the shop from opening")
+    @GetMapping("/api/opening")
+    Checklist checklist() {
+        // Another instance may have saved a change within the last second.
+        copy.refresh();
+        return checklist.of(copy.get());
+    }
+}

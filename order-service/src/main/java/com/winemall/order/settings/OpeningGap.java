@@ -1,0 +1,70 @@
+package com.winemall.order.settings;
+
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.InitialSettings;
+import com.winemall.settings.LegalText;
+import com.winemall.settings.ShopSettings;
+import java.util.EnumSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// What keeps a new shop from opening, as far as order-service can tell (ADR 62).
+enum OpeningGap {
+    /// Particulars that the law demands are missing.
+    SELLER,
+    /// The shop still has the name of the software.
+    SHOP_NAME,
+    /// Country, currency and zone are only defaults.
+    REGION,
+    /// The merchant has saved neither delivery nor pick-up.
+    FULFILMENT,
+    /// No terms of sale are published, or only the template.
+    TERMS,
+    /// No privacy policy is published, or only the template.
+    PRIVACY,
+    /// The age check is off, and the merchant has not decided so.
+    AGE_CHECK,
+    /// No order was paid. In a live shop, test payments from an earlier trial do not count.
+    TRIAL_ORDER;
+
+    /// Both templates of the gateway begin with these words.
+    private static final String TEMPLATE_EN = "TEMPLATE.";
+
+    private static final String TEMPLATE_KO = "견본.";
+
+    /// @param decided the sections whose values the merchant has chosen
+    static Set<OpeningGap> in(ShopSettings shop, Set<SectionName> decided, boolean hasPaidOrder) {
+        var gaps = EnumSet.noneOf(OpeningGap.class);
+        for (var gap : values()) {
+            boolean isGap =
+                    switch (gap) {
+                        case SELLER -> !shop.merchant().missing(shop.law()).isEmpty();
+                        case SHOP_NAME -> shop.look().name().equals(InitialSettings.PRODUCT_NAME);
+                        case REGION -> !decided.contains(SectionName.REGION);
+                        case FULFILMENT ->
+                                !decided.contains(SectionName.DELIVERY)
+                                        && !decided.contains(SectionName.PICKUP);
+                        case TERMS ->
+                                !decided.contains(SectionName.TERMS)
+                                        || isTemplate(shop.texts().terms());
+                        case PRIVACY ->
+                                !decided.contains(SectionName.PRIVACY)
+                                        || isTemplate(shop.texts().privacy());
+                        case AGE_CHECK ->
+                                !decided.contains(SectionName.AGE)
+                                        && shop.age().adultCheck() == AdultsOnly.OFF;
+                        case TRIAL_ORDER -> !hasPaidOrder;
+                    };
+            if (isGap) {
+                gaps.add(gap);
+            }
+        }
+        return gaps;
+    }
+
+    private static boolean isTemplate(@Nullable LegalText published) {
+        return published != null
+                && (published.text().en().startsWith(TEMPLATE_EN)
+                        || published.text().ko().startsWith(TEMPLATE_KO));
+    }
+}

@@ -1,0 +1,128 @@
+package com.winemall.order.settings;
+
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.settings.Section;
+import com.winemall.settings.ShopSettings;
+import com.winemall.starter.messaging.Outgoing;
+import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Saves one section: the new document, its entry in the history and its message share one commit.
+@Component
+class SaveSettingsHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(SaveSettingsHandler.class);
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final String NOTHING_SAVED = "{\"version\":0}";
+
+    private final SettingsCopy copy;
+    private final SettingsHistory history;
+    private final SettingsRules rules;
+    private final Outbox outbox;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    SaveSettingsHandler(
+            SettingsCopy copy,
+            SettingsHistory history,
+            SettingsRules rules,
+            Outbox outbox,
+            TransactionOperations transaction,
+            Clock clock) {
+        this.copy = copy;
+        this.history = history;
+        this.rules = rules;
+        this.outbox = outbox;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /// Saving the values that are already saved changes nothing, so a request can be repeated.
+    ///
+    /// @param basedOn the version of the settings that the editor has seen
+    /// @param edit makes the new section from the newest settings
+    /// @throws ProblemException if the section was changed after `basedOn`, or breaks a rule
+    void handle(
+            Caller editor, long basedOn, SectionName name, Function<ShopSettings, Section> edit) {
+        transaction.executeWithoutResult(_ -> save(editor, basedOn, name, edit));
+        copy.refresh();
+    }
+
+    private void save(
+            Caller editor, long basedOn, SectionName name, Function<ShopSettings, Section> edit) {
+        history.lock();
+        var stored = copy.stored().orElse(NOTHING_SAVED);
+        var before = copy.read(stored);
+        long version = before.version() + 1;
+        var document = withSection(stored, version, name, edit.apply(before));
+        var after = copy.read(document);
+
+        var last =
+                history.lastChanges().stream()
+                        .filter(it -> it.section() == name)
+                        .findAny()
+                        .orElse(null);
+        if (last != null && Objects.equals(name.valueIn(before), name.valueIn(after))) {
+            return;
+        }
+        if (last != null && last.version() > basedOn) {
+            throw new ProblemException(
+                    SettingsProblem.SETTINGS_CHANGED,
+                    "Read the settings again, and repeat your change if it is still needed",
+                    Map.of("changedByName", last.changedByName()));
+        }
+        rules.check(name, before, after);
+
+        copy.store(document);
+        history.add(
+                version, name, name.valueIn(before), name.valueIn(after), editor, clock.instant());
+        publish(version, document);
+        log.atInfo()
+                .addKeyValue("callerId", editor.id())
+                .addKeyValue("section", name)
+                .addKeyValue("version", version)
+                .log("shop settings changed");
+    }
+
+    private static String withSection(
+            String stored, long version, SectionName name, Section section) {
+        var document = (ObjectNode) JSON.readTree(stored);
+        document.put("version", version).set(name.field, JSON.valueToTree(section));
+        return JSON.writeValueAsString(document);
+    }
+
+    /// Sends the settings again for services that have missed them: a new one, one with a restored
+    /// database, one that was down for longer than Kafka keeps messages, or all of them if Kafka
+    /// has lost the last change.
+    @EventListener(ApplicationReadyEvent.class)
+    @Scheduled(fixedDelay = 15, initialDelay = 15, timeUnit = TimeUnit.MINUTES)
+    void publishAgain() {
+        transaction.executeWithoutResult(
+                _ -> copy.stored().ifPresent(it -> publish(copy.read(it).version(), it)));
+    }
+
+    private void publish(long version, String document) {
+        outbox.add(
+                Outgoing.to(
+                        Topics.ORDER_SETTINGS,
+                        "settings/" + version,
+                        SettingsChanged.of(version, document)));
+    }
+}

@@ -1,0 +1,37 @@
+package com.winemall.order.settings;
+
+import com.winemall.settings.ShopSettings;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// What is saved with one request, and has a history of its own.
+enum SectionName {
+    OPENING("opening", ShopSettings::opening),
+    LOOK("look", ShopSettings::look),
+    MERCHANT("merchant", ShopSettings::merchant),
+    REGION("region", ShopSettings::region),
+    TERMS("texts", settings -> settings.texts().terms()),
+    PRIVACY("texts", settings -> settings.texts().privacy()),
+    DELIVERY("delivery", ShopSettings::delivery),
+    PICKUP("pickup", ShopSettings::pickup),
+    VAT("vat", ShopSettings::vat),
+    TIMES_TO_PAY("timesToPay", ShopSettings::timesToPay),
+    LIMITS("limits", ShopSettings::limits),
+    AGE("age", ShopSettings::age);
+
+    /// The field of the published document.
+    final String field;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+    private final Function<ShopSettings, @Nullable Object> value;
+
+    SectionName(String field, Function<ShopSettings, @Nullable Object> value) {
+        this.field = field;
+        this.value = value;
+    }
+
+    /// Returns null for a text that was never published.
+    @Nullable Object valueIn(ShopSettings settings) {
+        return value.apply(settings);
+    }
+}

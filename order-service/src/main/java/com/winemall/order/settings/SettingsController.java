@@ -1,0 +1,196 @@
+package com.winemall.order.settings;
+
+import com.winemall.order.settings.SettingsForms.AgeForm;
+import com.winemall.order.settings.SettingsForms.DeliveryForm;
+import com.winemall.order.settings.SettingsForms.Edit;
+import com.winemall.order.settings.SettingsForms.LegalTextForm;
+import com.winemall.order.settings.SettingsForms.LimitsForm;
+import com.winemall.order.settings.SettingsForms.LookForm;
+import com.winemall.order.settings.SettingsForms.MerchantForm;
+import com.winemall.order.settings.SettingsForms.OpeningForm;
+import com.winemall.order.settings.SettingsForms.PickupForm;
+import com.winemall.order.settings.SettingsForms.RegionForm;
+import com.winemall.order.settings.SettingsForms.TimesToPayForm;
+import com.winemall.order.settings.SettingsForms.VatForm;
+import com.winemall.order.settings.SettingsHistory.SettingsChange;
+import com.winemall.settings.LegalTexts;
+import com.winemall.settings.Section;
+import com.winemall.settings.ShopSettings;
+import com.winemall.settings.Translations;
+import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The merchant's settings, for administrators. A change is in force on this instance when it is
+/// answered, and in the whole shop about two seconds later.
+@RestController
+class SettingsController {
+
+    private final SettingsCopy copy;
+    private final SaveSettingsHandler saving;
+    private final SettingsHistory history;
+    private final SettingsRules rules;
+    private final Clock clock;
+
+    SettingsController(
+            SettingsCopy copy,
+            SaveSettingsHandler saving,
+            SettingsHistory history,
+            SettingsRules rules,
+            Clock clock) {
+        this.copy = copy;
+        this.saving = saving;
+        this.history = history;
+        this.rules = rules;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Get the shop's settings")
+    @GetMapping("/api/settings")
+    SettingsView find() {
+        // Another instance may have saved a change within the last second.
+        copy.refresh();
+        return new SettingsView(
+                copy.get(),
+                history.lastChanges(),
+                rules.isRegionFixed(),
+                List.of(Locale.getISOCountries()));
+    }
+
+    @Operation(summary = "List the changes of the settings, newest first")
+    @GetMapping("/api/settings/changes")
+    PageOf<SettingsChange> changes(@Valid Paging paging) {
+        paging.refuseAfter();
+        return history.newestFirst(paging);
+    }
+
+    @Operation(summary = "Open the shop, or close it to visitors")
+    @PutMapping("/api/settings/opening")
+    SettingsView saveOpening(Caller caller, @Valid @RequestBody Edit<OpeningForm> edit) {
+        return save(caller, edit, SectionName.OPENING, edit.value().section());
+    }
+
+    @Operation(summary = "Save the shop's name, logo, colour and first page")
+    @PutMapping("/api/settings/look")
+    SettingsView saveLook(Caller caller, @Valid @RequestBody Edit<LookForm> edit) {
+        return save(caller, edit, SectionName.LOOK, edit.value().section());
+    }
+
+    @Operation(summary = "Save the seller's particulars")
+    @PutMapping("/api/settings/merchant")
+    SettingsView saveMerchant(Caller caller, @Valid @RequestBody Edit<MerchantForm> edit) {
+        return save(caller, edit, SectionName.MERCHANT, edit.value().section());
+    }
+
+    @Operation(summary = "Save the country, the time zone and the currency")
+    @PutMapping("/api/settings/region")
+    SettingsView saveRegion(Caller caller, @Valid @RequestBody Edit<RegionForm> edit) {
+        return save(caller, edit, SectionName.REGION, edit.value().section());
+    }
+
+    @Operation(summary = "Save the cost and the countries of delivery")
+    @PutMapping("/api/settings/delivery")
+    SettingsView saveDelivery(Caller caller, @Valid @RequestBody Edit<DeliveryForm> edit) {
+        return save(caller, edit, SectionName.DELIVERY, edit.value().section());
+    }
+
+    @Operation(summary = "Save the stores and their hours")
+    @PutMapping("/api/settings/pickup")
+    SettingsView savePickup(Caller caller, @Valid @RequestBody Edit<PickupForm> edit) {
+        return save(caller, edit, SectionName.PICKUP, edit.value().section());
+    }
+
+    @Operation(summary = "Save the VAT rate")
+    @PutMapping("/api/settings/vat")
+    SettingsView saveVat(Caller caller, @Valid @RequestBody Edit<VatForm> edit) {
+        return save(caller, edit, SectionName.VAT, edit.value().section());
+    }
+
+    @Operation(summary = "Save the times to pay")
+    @PutMapping("/api/settings/times-to-pay")
+    SettingsView saveTimesToPay(Caller caller, @Valid @RequestBody Edit<TimesToPayForm> edit) {
+        return save(caller, edit, SectionName.TIMES_TO_PAY, edit.value().section());
+    }
+
+    @Operation(summary = "Save the limits of unpaid and reserved orders")
+    @PutMapping("/api/settings/limits")
+    SettingsView saveLimits(Caller caller, @Valid @RequestBody Edit<LimitsForm> edit) {
+        return save(caller, edit, SectionName.LIMITS, edit.value().section());
+    }
+
+    @Operation(summary = "Save what needs a proof of age")
+    @PutMapping("/api/settings/age")
+    SettingsView saveAge(Caller caller, @Valid @RequestBody Edit<AgeForm> edit) {
+        return save(caller, edit, SectionName.AGE, edit.value().section());
+    }
+
+    @Operation(summary = "Publish a new version of the terms of sale")
+    @PutMapping("/api/settings/terms")
+    SettingsView publishTerms(Caller caller, @Valid @RequestBody Edit<LegalTextForm> edit) {
+        saving.handle(
+                caller,
+                edit.basedOn(),
+                SectionName.TERMS,
+                now ->
+                        new LegalTexts(
+                                edit.value().after(now.texts().terms(), today(now)),
+                                now.texts().privacy()));
+        return find();
+    }
+
+    @Operation(summary = "Publish a new version of the privacy policy")
+    @PutMapping("/api/settings/privacy")
+    SettingsView publishPrivacy(Caller caller, @Valid @RequestBody Edit<LegalTextForm> edit) {
+        saving.handle(
+                caller,
+                edit.basedOn(),
+                SectionName.PRIVACY,
+                now ->
+                        new LegalTexts(
+                                now.texts().terms(),
+                                edit.value().after(now.texts().privacy(), today(now))));
+        return find();
+    }
+
+    /// Gateways read earlier versions here. The path has no route from outside.
+    @GetMapping("/shop-texts/{section}/{version}")
+    Translations text(@PathVariable SectionName section, @PathVariable String version) {
+        return history.text(section, version)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND, "No such version was published"));
+    }
+
+    private SettingsView save(Caller caller, Edit<?> edit, SectionName name, Section section) {
+        saving.handle(caller, edit.basedOn(), name, _ -> section);
+        return find();
+    }
+
+    private LocalDate today(ShopSettings settings) {
+        return LocalDate.ofInstant(clock.instant(), settings.zone());
+    }
+
+    /// @param lastChanges one for each section that was ever saved. The other sections have the
+    ///   values of the properties.
+    /// @param regionFixed whether an order exists, so that the currency and the zone cannot change
+    /// @param countries all that the sections accept
+    record SettingsView(
+            ShopSettings settings,
+            List<SettingsChange> lastChanges,
+            boolean regionFixed,
+            List<String> countries) {}
+}

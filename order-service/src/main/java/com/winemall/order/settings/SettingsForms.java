@@ -1,0 +1,260 @@
+package com.winemall.order.settings;
+
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.AgeRule;
+import com.winemall.settings.CustomerLimits;
+import com.winemall.settings.DeliveryOffer;
+import com.winemall.settings.LegalText;
+import com.winemall.settings.Look;
+import com.winemall.settings.Merchant;
+import com.winemall.settings.Opening;
+import com.winemall.settings.PickupOffer;
+import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.ShopRegion;
+import com.winemall.settings.TimesToPay;
+import com.winemall.settings.Translations;
+import com.winemall.settings.Vat;
+import com.winemall.starter.web.ProblemException;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.DecimalMin;
+import jakarta.validation.constraints.Digits;
+import jakarta.validation.constraints.Email;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The request bodies of the sections. Each method `section` throws a [ProblemException] for a
+/// value that its annotations cannot refuse.
+final class SettingsForms {
+
+    /// These texts also appear in the headers of mails.
+    private static final String ONE_LINE = "[^\\x00-\\x1f]*";
+
+    private static final String NOT_ONE_LINE = "must be one line";
+    private static final long AMOUNT_MAX = 1_000_000_000;
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Duration WEEK = Duration.ofDays(7);
+
+    private SettingsForms() {}
+
+    /// @param basedOn the `version` of the settings that the editor has read
+    record Edit<T>(@Min(0) long basedOn, @NotNull @Valid T value) {}
+
+    record OpeningForm(boolean open) {
+
+        Opening section() {
+            return new Opening(open);
+        }
+    }
+
+    record LookForm(
+            @NotBlank @Size(max = 60) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
+                    String name,
+            @Nullable @Size(max = 80) String logo,
+            @Nullable @Pattern(regexp = "#[0-9a-fA-F]{6}", message = "must be a colour: #7b1e3a")
+                    String accent,
+            @Nullable @Valid ShortText intro,
+            @Nullable @Size(max = 80) String picture) {
+
+        Look section() {
+            return new Look(
+                    name.strip(),
+                    logo,
+                    accent == null ? null : accent.toLowerCase(Locale.ROOT),
+                    intro == null ? null : intro.translations(),
+                    picture);
+        }
+    }
+
+    /// Which particulars are required depends on the country.
+    record MerchantForm(
+            @Nullable @Size(max = 100) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
+                    String name,
+            @Nullable @Size(max = 100) String representative,
+            @Nullable @Size(max = 300) String address,
+            @Nullable @Size(max = 40) String phone,
+            @Nullable @Size(max = 254) @Email String email,
+            @Nullable @Size(max = 60) String businessNumber,
+            @Nullable @Size(max = 60) String mailOrderNumber) {
+
+        Merchant section() {
+            return new Merchant(
+                    unlessBlank(name),
+                    unlessBlank(representative),
+                    unlessBlank(address),
+                    unlessBlank(phone),
+                    unlessBlank(email),
+                    unlessBlank(businessNumber),
+                    unlessBlank(mailOrderNumber));
+        }
+
+        private static @Nullable String unlessBlank(@Nullable String text) {
+            return text == null || text.isBlank() ? null : text.strip();
+        }
+    }
+
+    /// @param zone a region of the IANA database, such as `Europe/Paris`
+    /// @param currency its ISO 4217 code
+    record RegionForm(
+            @NotNull String country,
+            @NotNull String zone,
+            @NotNull Currency currency,
+            @Min(1) @Max(365) int withdrawalDays) {
+
+        ShopRegion section() {
+            // Browsers know no zones such as `UTC+9`.
+            if (!ZoneId.getAvailableZoneIds().contains(zone) || zone.startsWith("SystemV/")) {
+                throw ProblemException.invalid("value.zone", "must be a time zone: Europe/Paris");
+            }
+            if (currency.getDefaultFractionDigits() < 0) {
+                throw ProblemException.invalid(
+                        "value.currency", "must be a currency that customers pay with");
+            }
+            return new ShopRegion(
+                    requireCountry("value.country", country),
+                    ZoneId.of(zone),
+                    currency,
+                    withdrawalDays);
+        }
+    }
+
+    /// Paragraphs are separated by an empty line, and a line that begins with `# ` is a heading.
+    record LegalTextForm(
+            @NotBlank @Size(max = 40_000) String ko, @NotBlank @Size(max = 60_000) String en) {
+
+        /// Returns the next version, or the last one if the wording is the same.
+        LegalText after(@Nullable LegalText last, LocalDate today) {
+            var text = new Translations(ko.strip(), en.strip());
+            if (last != null && last.text().equals(text)) {
+                return last;
+            }
+            var earlier =
+                    last == null
+                            ? List.<String>of()
+                            : Stream.concat(
+                                            Stream.of(last.version()),
+                                            last.earlierVersions().stream())
+                                    .toList();
+            long number = earlier.stream().filter(it -> it.startsWith(today + ".")).count() + 1;
+            return new LegalText(today + "." + number, earlier, text);
+        }
+    }
+
+    /// @param countries empty for all countries
+    record DeliveryForm(
+            boolean offered,
+            @Min(0) @Max(AMOUNT_MAX) long cost,
+            @Nullable @Min(0) @Max(AMOUNT_MAX) Long freeFrom,
+            @NotNull @Size(max = 250) List<@NotNull String> countries) {
+
+        DeliveryOffer section() {
+            var known = countries.stream().map(it -> requireCountry("value.countries", it));
+            return new DeliveryOffer(offered, cost, freeFrom, known.distinct().sorted().toList());
+        }
+    }
+
+    record PickupForm(
+            boolean offered,
+            @NotNull Duration collectWithin,
+            @NotNull @Size(max = 30) List<@NotNull @Valid StoreForm> stores) {
+
+        PickupOffer section() {
+            requireWithin(
+                    "value.collectWithin", collectWithin, Duration.ofDays(1), Duration.ofDays(90));
+            return new PickupOffer(
+                    offered, collectWithin, stores.stream().map(StoreForm::store).toList());
+        }
+    }
+
+    /// @param id chosen by the client for a new store
+    record StoreForm(
+            @NotNull UUID id,
+            @NotNull @Valid ShortText name,
+            @NotNull @Valid ShortText address,
+            @NotNull @Valid ShortText hours,
+            @NotNull @Size(max = 60) String licence,
+            boolean closed) {
+
+        PickupStore store() {
+            return new PickupStore(
+                    id,
+                    name.translations(),
+                    address.translations(),
+                    hours.translations(),
+                    licence.strip(),
+                    closed);
+        }
+    }
+
+    record VatForm(
+            @NotNull @DecimalMin("0") @DecimalMax("100") @Digits(integer = 3, fraction = 2)
+                    BigDecimal percent) {
+
+        Vat section() {
+            return new Vat(percent);
+        }
+    }
+
+    record TimesToPayForm(@NotNull Duration paymentWindow, @NotNull Duration reservationWindow) {
+
+        TimesToPay section() {
+            requireWithin("value.paymentWindow", paymentWindow, MINUTE, WEEK);
+            requireWithin("value.reservationWindow", reservationWindow, MINUTE, WEEK);
+            return new TimesToPay(paymentWindow, reservationWindow);
+        }
+    }
+
+    record LimitsForm(
+            @Min(0) @Max(100_000) int bottlesMax,
+            @Min(0) @Max(1_000) int lapsedOrdersMax,
+            @NotNull Duration pause,
+            @Min(1) @Max(100_000) int reservedUnitsMax) {
+
+        CustomerLimits section() {
+            requireWithin("value.pause", pause, MINUTE, WEEK);
+            return new CustomerLimits(bottlesMax, lapsedOrdersMax, pause, reservedUnitsMax);
+        }
+    }
+
+    record AgeForm(@NotNull AdultsOnly adultCheck) {
+
+        AgeRule section() {
+            return new AgeRule(adultCheck);
+        }
+    }
+
+    record ShortText(@NotBlank @Size(max = 400) String ko, @NotBlank @Size(max = 400) String en) {
+
+        Translations translations() {
+            return new Translations(ko.strip(), en.strip());
+        }
+    }
+
+    private static String requireCountry(String field, String code) {
+        if (!Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2).contains(code)) {
+            throw ProblemException.invalid(field, "must be a country in two capital letters: KR");
+        }
+        return code;
+    }
+
+    private static void requireWithin(String field, Duration value, Duration least, Duration most) {
+        if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
+            throw ProblemException.invalid(
+                    field, "must be between %s and %s".formatted(least, most));
+        }
+    }
+}

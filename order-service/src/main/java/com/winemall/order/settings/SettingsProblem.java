@@ -1,0 +1,24 @@
+package com.winemall.order.settings;
+
+import com.winemall.starter.web.Problem;
+
+/// The ways in which a change of the settings is refused, besides invalid fields.
+interface SettingsProblem {
+
+    Problem SETTINGS_CHANGED =
+            new Problem("SETTINGS_CHANGED", 409, "These settings were changed in the meantime");
+    Problem REGION_FIXED =
+            new Problem(
+                    "REGION_FIXED",
+                    409,
+                    "The currency and the time zone cannot be changed any more");
+    Problem STORE_IN_USE =
+            new Problem("STORE_IN_USE", 409, "Orders are still to be collected in this store");
+    Problem CHECKLIST_INCOMPLETE =
+            new Problem(
+                    "CHECKLIST_INCOMPLETE",
+                    409,
+                    "The checklist that opens the shop is not complete");
+    Problem SELLER_INCOMPLETE =
+            new Problem("SELLER_INCOMPLETE", 409, "Particulars of the seller are missing");
+}

@@ -1,0 +1,168 @@
+package com.winemall.order.settings;
+
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.PaymentSettings;
+import com.winemall.order.orders.core.StoreId;
+import com.winemall.settings.Look;
+import com.winemall.settings.PickupOffer;
+import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.ShopRegion;
+import com.winemall.settings.ShopSettings;
+import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// The rules of a change that need more than the fields of its form: other sections, the orders, or
+/// the payment provider.
+@Component
+class SettingsRules {
+
+    /// Korea's Electronic Commerce Act, article 17(1).
+    private static final int KOREAN_WITHDRAWAL_DAYS_MIN = 7;
+
+    private final Orders orders;
+    private final OpeningChecklist checklist;
+    private final ShopPictures pictures;
+    private final PaymentProvider provider;
+    private final PaymentSettings payments;
+
+    SettingsRules(
+            Orders orders,
+            OpeningChecklist checklist,
+            ShopPictures pictures,
+            PaymentProvider provider,
+            PaymentSettings payments) {
+        this.orders = orders;
+        this.checklist = checklist;
+        this.pictures = pictures;
+        this.provider = provider;
+        this.payments = payments;
+    }
+
+    /// Amounts and days of existing orders would change their meaning with another currency or
+    /// zone.
+    boolean isRegionFixed() {
+        return orders.anyExists();
+    }
+
+    /// @throws ProblemException if the change is refused
+    void check(SectionName changed, ShopSettings before, ShopSettings after) {
+        switch (changed) {
+            case OPENING -> checkOpening(before, after);
+            case LOOK -> checkLook(after.look());
+            case MERCHANT -> checkMerchant(after);
+            case REGION -> checkRegion(before.region(), after);
+            case DELIVERY -> checkDelivery(after);
+            case PICKUP -> checkPickup(before.pickup(), after);
+            case TERMS, PRIVACY, VAT, TIMES_TO_PAY, LIMITS, AGE -> {}
+        }
+    }
+
+    private void checkOpening(ShopSettings before, ShopSettings after) {
+        if (!after.opening().open()) {
+            return;
+        }
+        var missing = after.merchant().missing(after.law());
+        if (!missing.isEmpty()) {
+            throw new ProblemException(
+                    SettingsProblem.SELLER_INCOMPLETE,
+                    "By law, each page and each mail names the seller. Save the particulars first",
+                    Map.of("missing", missing));
+        }
+        checklist.requireComplete(before);
+    }
+
+    private void checkLook(Look look) {
+        requireUploaded("value.logo", look.logo());
+        requireUploaded("value.picture", look.picture());
+    }
+
+    private void requireUploaded(String field, @Nullable String name) {
+        if (name != null && pictures.find(name).isEmpty()) {
+            throw ProblemException.invalid(
+                    field, "must be a name from POST /api/settings/pictures");
+        }
+    }
+
+    private static void checkMerchant(ShopSettings after) {
+        var missing = after.merchant().missing(after.law());
+        if (!missing.isEmpty()) {
+            throw ProblemException.invalid(
+                    missing.stream()
+                            .map(name -> new InvalidField("value." + name, "is required by law"))
+                            .toList());
+        }
+    }
+
+    private void checkRegion(ShopRegion before, ShopSettings after) {
+        var region = after.region();
+        if (after.law().isKorean() && region.withdrawalDays() < KOREAN_WITHDRAWAL_DAYS_MIN) {
+            throw ProblemException.invalid(
+                    "value.withdrawalDays",
+                    "must be at least " + KOREAN_WITHDRAWAL_DAYS_MIN + " in Korea");
+        }
+        if (!provider.canCharge(region.currency().getCurrencyCode())) {
+            throw ProblemException.invalid(
+                    "value.currency", "cannot be charged by the payment provider");
+        }
+        boolean isSame =
+                region.currency().equals(before.currency()) && region.zone().equals(before.zone());
+        if (!isSame && isRegionFixed()) {
+            throw new ProblemException(
+                    SettingsProblem.REGION_FIXED,
+                    "The shop has orders. Keep %s and %s"
+                            .formatted(before.currency(), before.zone()));
+        }
+    }
+
+    private void checkDelivery(ShopSettings after) {
+        requireAWayToTheCustomer(after);
+        // The delivery cost is all that is left to pay if a coupon covers the wines.
+        if (!payments.canCharge(after.delivery().cost())) {
+            throw ProblemException.invalid(
+                    "value.cost",
+                    "must be 0 or at least "
+                            + payments.chargeMin()
+                            + ", the least that can be charged");
+        }
+    }
+
+    private void checkPickup(PickupOffer before, ShopSettings after) {
+        requireAWayToTheCustomer(after);
+        var pickup = after.pickup();
+        if (pickup.offered() && pickup.stores().stream().allMatch(PickupStore::closed)) {
+            throw ProblemException.invalid("value.stores", "must have a store that is not closed");
+        }
+        if (idsOf(pickup).size() < pickup.stores().size()) {
+            throw ProblemException.invalid("value.stores", "must have different ids");
+        }
+        var removed = new HashSet<>(idsOf(before));
+        removed.removeAll(idsOf(pickup));
+        if (!removed.isEmpty() && !Collections.disjoint(removed, orders.storesInUse())) {
+            throw new ProblemException(
+                    SettingsProblem.STORE_IN_USE,
+                    "Mark the store as closed, and remove it when its orders have been collected");
+        }
+    }
+
+    private static Set<StoreId> idsOf(PickupOffer pickup) {
+        return pickup.stores().stream()
+                .map(store -> new StoreId(store.id()))
+                .collect(Collectors.toSet());
+    }
+
+    private static void requireAWayToTheCustomer(ShopSettings after) {
+        if (!after.delivery().offered() && !after.pickup().offered()) {
+            throw ProblemException.invalid(
+                    "value.offered",
+                    "must be true, because the shop has to offer delivery or pick-up");
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package com.winemall.order.settings;
+
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.Photo;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class ShopPictureController {
+
+    private final ShopPictures pictures;
+
+    ShopPictureController(ShopPictures pictures) {
+        this.pictures = pictures;
+    }
+
+    /// The picture is shown once its name is saved in the section `look`.
+    @Operation(summary = "Upload a logo or a picture for the first page")
+    @PostMapping(path = "/api/settings/pictures", consumes = "image/*")
+    UploadedPicture upload(@RequestBody byte[] file) {
+        return new UploadedPicture(pictures.add(Photo.of(file)));
+    }
+
+    /// Gateways read a picture here, as JSON, and keep it. The path has no route from outside.
+    @GetMapping("/shop-pictures/{name}")
+    Photo find(@PathVariable String name) {
+        return pictures.find(name)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                CommonProblem.NOT_FOUND, "The shop has no such picture"));
+    }
+
+    record UploadedPicture(String name) {}
+}

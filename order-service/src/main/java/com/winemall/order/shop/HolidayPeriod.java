@@ -1,0 +1,6 @@
+package com.winemall.order.shop;
+
+import java.time.Instant;
+
+/// When a holiday began, and when the shop opens or has opened again.
+public record HolidayPeriod(Instant from, Instant until) {}

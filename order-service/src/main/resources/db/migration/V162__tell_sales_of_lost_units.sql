@@ -1,0 +1,18 @@
+-- written_off has the units that did not come back when an order and its saga ended, for example
+-- because they broke. The sale must not offer them again.
+create or replace view sale_order as
+select id, event_id, customer_id, status, payment_due_at,
+       status = 'PENDING' as is_undecided,
+       status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING') as is_unpaid,
+       status in ('SHIPPING', 'DELIVERED', 'COLLECTED') as has_left,
+       status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') as is_ended,
+       status = 'CANCELLED' as is_cancelled,
+       status in ('NOTPAYED', 'PREPARING', 'READY')
+           or status = 'PENDING' and cancel_reason is null as is_cancellable,
+       status not in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') or due_at is not null as has_units,
+       case when status = 'CANCELLED' and due_at is null
+            then (select coalesce(sum((line ->> 'writtenOff')::integer), 0)::integer
+                  from jsonb_array_elements(lines) as line)
+            else 0 end as written_off
+from customer_order
+where event_id is not null or origin = 'WISH';

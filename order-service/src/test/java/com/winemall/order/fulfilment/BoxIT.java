@@ -1,0 +1,64 @@
+package com.winemall.order.fulfilment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+@OrderServiceTest
+class BoxIT {
+
+    private static final String TO_SEOUL =
+            """
+            ,"fulfilment":{"type":"DELIVERY","address":{
+                "recipient":"Kim","phone":"010","postalCode":"04524","line1":"1 Sejong-daero","country":"KR"}}
+            """;
+
+    @AutoClose private final Shop shop;
+
+    BoxIT(@LocalServerPort int port) {
+        this.shop = new Shop(port);
+    }
+
+    @Test
+    void an_added_order_pays_no_delivery_and_leaves_with_the_first() {
+        var first = shop.pay(unpaid());
+        var second = unpaid();
+
+        add(shop.newCustomer(), second, first).expect(404);
+        var added = add(shop.customer, second, first).expect(200);
+        assertThat(added.number("total")).isEqualTo(Shop.TOTAL);
+        assertThat(shop.get(first, "/box").text("/apart/0/id")).isEqualTo(second.toString());
+        shop.pay(second);
+        assertThat(shop.get(first, "/box").text("/together/0/id")).isEqualTo(second.toString());
+
+        shop.admin.post(first, "shipment", Shop.PARCEL).assertProblem(409, "BOX_NOT_PACKED");
+        shop.admin.post(second, "packing").expect(200);
+        add(shop.customer, unpaid(), first).assertProblem(409, "BOX_CLOSED");
+        shop.deliver(first);
+        assertThat(shop.get(second).text("status")).isEqualTo("DELIVERED");
+
+        shop.admin.delete("/api/orders/" + second + "/delivery").expect(200);
+        assertThat(shop.get(first).text("status")).isEqualTo("SHIPPING");
+        assertThat(shop.brokenChecks()).noneMatch(check -> check.contains("box"));
+    }
+
+    @Test
+    void two_letters_that_are_no_country_are_refused() {
+        shop.order(TO_SEOUL.replace("KR", "ZZ")).assertProblem(409, "COUNTRY_NOT_SERVED");
+    }
+
+    private OrderId unpaid() {
+        return shop.accept(shop.order(TO_SEOUL).orderId(), Shop.DISCOUNT, 3_000);
+    }
+
+    private static Answer add(Client by, OrderId order, OrderId to) {
+        return by.put("/api/orders/" + order + "/box", "{\"orderId\":\"%s\"}".formatted(to));
+    }
+}

@@ -1,0 +1,207 @@
+package com.winemall.order.orders.core;
+
+import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.PARCEL;
+import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.order.orders.core.FulfilmentRules.Outcome;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class BoxRulesTest {
+
+    private static final Order.Cancellation BY_STAFF =
+            new Order.Cancellation(CancelReason.OPERATOR, null);
+
+    private final StoredOrder first =
+            anOrder(TO_ADDRESS).after(StoredOrder.completed(2, 0, 3_000)).paid();
+    private final StoredOrder second = another(11, StoredOrder.CUSTOMER);
+    private final StoredOrder third = another(12, StoredOrder.CUSTOMER);
+
+    @Test
+    void three_orders_pay_one_delivery_and_are_packed_shipped_and_delivered_together() {
+        add(second, first);
+        assertThat(second.event(OrderEvent.OrderAddedToBox.class).boxId())
+                .isEqualTo(first.order.id());
+        add(third, first);
+        second.paid();
+        third.paid();
+
+        assertThat(all()).map(it -> it.payment.amount()).containsExactly(83_000L, 80_000L, 80_000L);
+        assertThat(does(third, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+
+        does(second, BoxRules::pack);
+        does(third, it -> it.ship(PARCEL));
+        assertThat(third.batch.events())
+                .hasSize(3)
+                .hasOnlyElementsOfType(OrderEvent.OrderShipped.class);
+        assertThat(all()).map(it -> it.order.shipment()).containsOnly(PARCEL);
+
+        does(first, BoxRules::deliver);
+        assertThat(all()).map(it -> it.order.status()).containsOnly(OrderStatus.DELIVERED);
+        does(first, BoxRules::withdrawDelivery);
+        does(second, BoxRules::withdrawShipment);
+        assertThat(all()).map(it -> it.order.status()).containsOnly(OrderStatus.PREPARING);
+    }
+
+    @Test
+    void a_box_is_packed_again_when_one_of_its_orders_has_lost_bottles() {
+        add(second, first);
+        second.paid();
+        does(first, BoxRules::pack);
+
+        second.refund(StoredOrder.BAROLO, 1, true);
+
+        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+        does(first, BoxRules::pack);
+        assertThat(does(first, it -> it.ship(PARCEL))).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void an_added_order_pays_no_delivery_when_it_becomes_too_small_for_a_free_one() {
+        second.order.setThresholds(new Thresholds(0, false, 70_000, 3_000, 0));
+        add(second, first);
+
+        second.cancel(StoredOrder.BY_CUSTOMER, StoredOrder.BAROLO, 1);
+
+        assertThat(second.order.bill().total()).isEqualTo(60_000);
+    }
+
+    @Test
+    void only_an_own_paid_order_that_is_not_packed_and_not_itself_added_takes_another() {
+        assertThat(add(second, third)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(second, second)).isEqualTo(new Outcome.BoxClosed());
+        assertThat(add(another(13, new CustomerId(new UUID(9, 9))), first))
+                .isEqualTo(new Outcome.BoxClosed());
+        add(second, first);
+        assertThat(add(third, second.paid())).isEqualTo(new Outcome.BoxClosed());
+        does(first, BoxRules::pack);
+        assertThat(add(third, first)).isEqualTo(new Outcome.BoxClosed());
+        third.assertUnchanged();
+    }
+
+    @Test
+    void an_order_that_is_paid_after_the_packing_stops_the_box_until_it_is_packed_too() {
+        add(second, first);
+        does(first, BoxRules::pack);
+        second.paid();
+
+        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+        does(first, BoxRules::pack);
+        does(first, it -> it.ship(PARCEL));
+
+        assertThat(second.order.status()).isEqualTo(OrderStatus.SHIPPING);
+    }
+
+    @Test
+    void an_unpaid_order_does_not_leave_with_the_box() {
+        add(second, first);
+
+        does(first, BoxRules::pack);
+        does(first, it -> it.ship(PARCEL));
+
+        assertThat(first.order.status()).isEqualTo(OrderStatus.SHIPPING);
+        assertThat(second.order.status()).isEqualTo(OrderStatus.NOTPAYED);
+    }
+
+    @Test
+    void a_box_is_packed_again_after_one_of_its_orders_is_cancelled() {
+        add(second, first);
+        does(second.paid(), BoxRules::pack);
+
+        second.then(it -> it.cancel(BY_STAFF));
+
+        assertThat(does(first, it -> it.ship(PARCEL))).isEqualTo(new Outcome.BoxNotPacked());
+    }
+
+    @Test
+    void an_order_on_hold_stops_its_box_until_it_is_taken_out() {
+        add(second, first);
+        does(second.paid(), BoxRules::pack);
+        second.then(it -> it.fulfilment().holdForReview());
+
+        assertThat(does(first, it -> it.ship(PARCEL)))
+                .isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
+        does(first, BoxRules::unpack);
+        does(first, BoxRules::pack);
+        does(first, it -> it.ship(PARCEL));
+
+        assertThat(first.order.status()).isEqualTo(OrderStatus.SHIPPING);
+        assertThat(second.order.status()).isEqualTo(OrderStatus.PREPARING);
+    }
+
+    @Test
+    void a_customer_gets_no_free_delivery_by_cancelling_the_first_order() {
+        add(second, first);
+        add(third, first);
+        second.paid();
+        var everything =
+                List.of(
+                        new OrderLine(StoredOrder.ALMAVIVA, 2),
+                        new OrderLine(StoredOrder.BAROLO, 1));
+
+        first.cancelled().assertUnchanged();
+        first.then(it -> it.reductions().cancel(everything, BY_CUSTOMER)).assertUnchanged();
+        second.cancelled();
+        first.cancelled();
+
+        assertThat(first.order.status()).isEqualTo(OrderStatus.CANCELLED);
+        assertThat(third.order.boxId()).isNull();
+        assertThat(third.order.total()).isEqualTo(83_000);
+    }
+
+    @Test
+    void a_new_address_is_that_of_the_whole_box_and_an_unpaid_order_cannot_change_its_country() {
+        var office =
+                Fulfilment.delivery(
+                        new Fulfilment.Address("Kim", "02", "06236", "Gangnam", null, "KR"));
+        var abroad =
+                Fulfilment.delivery(
+                        new Fulfilment.Address("Kim", "02", "75001", "Paris", null, "FR"));
+        add(second, first);
+
+        assertThat(does(second, it -> it.changeAddress(abroad, false)))
+                .isEqualTo(new Outcome.CountryIsFixed());
+        does(second, it -> it.changeAddress(office, false));
+
+        assertThat(second.event(OrderEvent.AddressChanged.class).orderId())
+                .isEqualTo(first.order.id());
+        assertThat(List.of(first, second)).map(it -> it.order.fulfilment()).containsOnly(office);
+    }
+
+    private List<StoredOrder> all() {
+        return List.of(first, second, third);
+    }
+
+    private StoredOrder another(int id, CustomerId customer) {
+        var placed =
+                Order.placed(
+                        new OrderId(new UUID(0, id)),
+                        customer,
+                        anOrder().order.lines(),
+                        WhenOutOfStock.CANCEL,
+                        Order.Checkout.NONE,
+                        TO_ADDRESS,
+                        StoredOrder.TIMES,
+                        StoredOrder.NOON);
+        return new StoredOrder(placed).beside(first).after(StoredOrder.completed(2, 0, 3_000));
+    }
+
+    private static Outcome add(StoredOrder added, StoredOrder to) {
+        return added.changeWith(to, it -> it.box().addTo(it.batch().get(to.order.id()).order()));
+    }
+
+    private static Outcome does(StoredOrder stored, Function<BoxRules, Outcome> rule) {
+        return stored.change(it -> rule.apply(it.box()));
+    }
+}

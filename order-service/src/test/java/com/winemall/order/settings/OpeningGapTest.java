@@ -1,0 +1,77 @@
+package com.winemall.order.settings;
+
+import static com.winemall.order.settings.SectionName.AGE;
+import static com.winemall.order.settings.SectionName.PICKUP;
+import static com.winemall.order.settings.SectionName.PRIVACY;
+import static com.winemall.order.settings.SectionName.REGION;
+import static com.winemall.order.settings.SectionName.TERMS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.AgeRule;
+import com.winemall.settings.InitialSettings;
+import com.winemall.settings.LegalText;
+import com.winemall.settings.LegalTexts;
+import com.winemall.settings.Merchant;
+import com.winemall.settings.ShopSettings;
+import com.winemall.settings.Translations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class OpeningGapTest {
+
+    private static final LegalText OWN = text("약관", "Our terms");
+    private static final Set<SectionName> DECIDED = Set.of(REGION, PICKUP, TERMS, PRIVACY, AGE);
+    private static final ShopSettings READY =
+            InitialSettings.of(Map.of("winemall.shop.name", "Cave", "winemall.shop.country", "FR"))
+                    .with(
+                            new Merchant(
+                                    "Cave SARL",
+                                    null,
+                                    "Beaune",
+                                    "03 80",
+                                    "a@cave.test",
+                                    null,
+                                    null))
+                    .with(new LegalTexts(OWN, OWN));
+
+    @Test
+    void an_empty_shop_has_every_gap() {
+        assertThat(OpeningGap.in(InitialSettings.of(Map.of()), Set.of(), false))
+                .containsExactly(OpeningGap.values());
+    }
+
+    @Test
+    void a_shop_that_is_set_up_lacks_only_its_trial_order() {
+        assertThat(OpeningGap.in(READY, DECIDED, false)).containsExactly(OpeningGap.TRIAL_ORDER);
+        assertThat(OpeningGap.in(READY, DECIDED, true)).isEmpty();
+    }
+
+    @Test
+    void publishing_a_template_in_either_language_is_not_enough() throws IOException {
+        var templates = Path.of("../gateway/src/main/resources/legal");
+        var terms = text("약관", Files.readString(templates.resolve("terms-template.en.txt")));
+        var privacy = text(Files.readString(templates.resolve("privacy-template.ko.txt")), "Ours");
+
+        assertThat(OpeningGap.in(READY.with(new LegalTexts(terms, privacy)), DECIDED, true))
+                .containsExactly(OpeningGap.TERMS, OpeningGap.PRIVACY);
+    }
+
+    @Test
+    void only_selling_without_an_age_check_needs_a_decision() {
+        var decided = Set.of(REGION, PICKUP, TERMS, PRIVACY);
+
+        assertThat(OpeningGap.in(READY, decided, true)).containsExactly(OpeningGap.AGE_CHECK);
+        assertThat(OpeningGap.in(READY.with(new AgeRule(AdultsOnly.ORDER)), decided, true))
+                .isEmpty();
+    }
+
+    private static LegalText text(String ko, String en) {
+        return new LegalText("2026-12-27.1", List.of(), new Translations(ko, en));
+    }
+}

@@ -1,0 +1,107 @@
+package com.winemall.order.settings;
+
+import static com.winemall.order.Shop.BAROLO;
+import static com.winemall.order.Shop.linesOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.OrderLine;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.starter.settings.SettingsCopy;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@OrderServiceTest
+class OpeningIT {
+
+    private static final String ORDER = linesOf(new OrderLine(BAROLO, 1));
+    private static final String OPEN = "{\"open\":true}";
+
+    @AutoClose private final Shop shop;
+    private final SettingsCopy copy;
+    private final JdbcClient jdbc;
+
+    OpeningIT(@LocalServerPort int port, SettingsCopy copy, JdbcClient jdbc) {
+        this.shop = new Shop(port);
+        this.copy = copy;
+        this.jdbc = jdbc;
+    }
+
+    /// Other tests rely on the values of the properties.
+    @AfterEach
+    void forget_all_changes() {
+        replaceSettings("{\"version\":%d}");
+    }
+
+    @Test
+    void only_staff_can_order_before_the_opening() {
+        beginAsANewShop();
+        var event = "/api/events/" + UUID.randomUUID();
+        var one = "{\"quantity\":1}";
+
+        assertThat(
+                        List.of(
+                                shop.customer.post("/api/orders", ORDER),
+                                shop.customer.post(event + "/entries", one),
+                                shop.customer.put(event + "/wishes/me", one)))
+                .allSatisfy(
+                        answer -> assertThat(answer.expect(409).code()).isEqualTo("SHOP_NOT_OPEN"));
+        var trial = shop.admin.post("/api/orders", ORDER).expect(202);
+        assertThat(shop.admin.get("/api/opening").text("/trialOrder/id"))
+                .isEqualTo(trial.text("id"));
+    }
+
+    @Test
+    void the_shop_opens_once_its_checklist_is_complete() {
+        shop.paid();
+        beginAsANewShop();
+        save(
+                        "merchant",
+                        """
+                        {"name":"Cave","representative":"Kim","address":"Seoul","phone":"02",
+                         "email":"a@cave.test","businessNumber":"1","mailOrderNumber":"2"}\
+                        """)
+                .expect(200);
+
+        var refusal = save("opening", OPEN).expect(409);
+        assertThat(refusal.code()).isEqualTo("CHECKLIST_INCOMPLETE");
+        assertThat(refusal.at("/gaps").valueStream().map(gap -> gap.asString()))
+                .containsExactly("REGION", "FULFILMENT", "TERMS", "PRIVACY", "AGE_CHECK");
+
+        save(
+                        "region",
+                        "{\"country\":\"KR\",\"zone\":\"Asia/Seoul\",\"currency\":\"KRW\",\"withdrawalDays\":7}")
+                .expect(200);
+        save("delivery", "{\"offered\":true,\"cost\":3000,\"countries\":[]}").expect(200);
+        save("terms", "{\"ko\":\"약관\",\"en\":\"Terms\"}").expect(200);
+        save("privacy", "{\"ko\":\"방침\",\"en\":\"Privacy\"}").expect(200);
+        save("age", "{\"adultCheck\":\"OFF\"}").expect(200);
+        assertThat(shop.admin.get("/api/opening").at("/gaps")).isEmpty();
+        assertThat(shop.admin.get("/api/opening/payments").text("state")).isEqualTo("WORKS");
+
+        save("opening", OPEN).expect(200);
+        shop.customer.post("/api/orders", ORDER).expect(202);
+    }
+
+    private void beginAsANewShop() {
+        replaceSettings("{\"version\":%d,\"opening\":{\"open\":false}}");
+    }
+
+    private void replaceSettings(String document) {
+        jdbc.sql("delete from settings_change").update();
+        copy.store(document.formatted(copy.get().version() + 1));
+        copy.refresh();
+    }
+
+    private Answer save(String section, String value) {
+        return shop.admin.put(
+                "/api/settings/" + section,
+                "{\"basedOn\":%d,\"value\":%s}".formatted(copy.get().version(), value));
+    }
+}

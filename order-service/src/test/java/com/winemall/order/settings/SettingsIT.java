@@ -1,0 +1,282 @@
+package com.winemall.order.settings;
+
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Concurrently.inBackground;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.starter.settings.SettingsCopy;
+import com.winemall.test.TestTopic;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@OrderServiceTest
+class SettingsIT {
+
+    private static final String TO_ADDRESS =
+            """
+            {"type":"DELIVERY","address":{"recipient":"Kim","phone":"010","postalCode":"04524","line1":"Seoul"}}\
+            """;
+
+    @AutoClose private final Shop shop;
+
+    private final SettingsCopy copy;
+    private final JdbcClient jdbc;
+
+    SettingsIT(@LocalServerPort int port, SettingsCopy copy, JdbcClient jdbc) {
+        this.shop = new Shop(port);
+        this.copy = copy;
+        this.jdbc = jdbc;
+    }
+
+    /// Other tests rely on the values of the properties.
+    @AfterEach
+    void forget_all_changes() {
+        jdbc.sql("delete from settings_change").update();
+        copy.store("{\"version\":%d}".formatted(copy.get().version() + 1));
+        copy.refresh();
+    }
+
+    @Test
+    void a_change_is_in_force_at_once_and_is_recorded_and_published() {
+        assertThat(shop.admin.get("/api/settings").number("/settings/delivery/cost"))
+                .isEqualTo(3_000);
+
+        try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
+            long version = save("delivery", costing(4_500)).expect(200).number("/settings/version");
+
+            assertThat(shop.visitor.get("/api/fulfilment").number("deliveryCost")).isEqualTo(4_500);
+            var published = topic.await(it -> it.version() == version);
+            assertThat(copy.read(published.document())).isEqualTo(copy.get());
+            assertThat(shop.visitor.get("/shop-settings?after=0").content())
+                    .isEqualTo(published.document());
+        }
+        var change = shop.admin.get("/api/settings/changes").expect(200);
+        assertThat(change.text("/content/0/section")).isEqualTo("DELIVERY");
+        assertThat(change.text("/content/0/changedBy")).isEqualTo(shop.admin.id().toString());
+        assertThat(change.number("/content/0/before/cost")).isEqualTo(3_000);
+        assertThat(change.number("/content/0/after/cost")).isEqualTo(4_500);
+    }
+
+    @Test
+    void of_editors_who_save_one_section_only_the_first_succeeds() {
+        long seen = copy.get().version();
+
+        var answers = atOnce(4, i -> save("delivery", seen, costing(4_000 + i)));
+
+        assertThat(answers)
+                .extracting(Answer::status)
+                .containsExactlyInAnyOrder(200, 409, 409, 409);
+        save("delivery", seen, costing(5_000)).assertProblem(409, "SETTINGS_CHANGED");
+        save("delivery", seen, costing(copy.get().delivery().cost())).expect(200);
+        save("vat", seen, "{\"percent\":5.5}").expect(200);
+        assertThat(copy.get().version()).isEqualTo(seen + 2);
+    }
+
+    @Test
+    void orders_that_are_placed_while_the_delivery_cost_changes_keep_their_own() {
+        List<OrderId> orders = new ArrayList<>();
+        for (long cost : List.of(2_000L, 4_000L, 1_000L)) {
+            var change = inBackground(() -> save("delivery", costing(cost)).expect(200));
+            orders.addAll(atOnce(6, _ -> placedForDelivery()));
+            change.join();
+            orders.add(placedForDelivery());
+        }
+        save("delivery", costing(9_000)).expect(200);
+
+        // The saga charges what the order's event says.
+        var charged =
+                orders.stream()
+                        .map(order ->
+                                Objects.requireNonNull(
+                                        shop.saga.await(order, OrderPlaced.class).deliveryCost()))
+                        .toList();
+        for (int i = 0; i < orders.size(); i++) {
+            shop.saga.send(
+                    Shop.completed(orders.get(i), Shop.DISCOUNT, charged.get(i), Shop.WINDOW));
+        }
+        for (int i = 0; i < orders.size(); i++) {
+            shop.customer.awaitStatus(orders.get(i), "NOTPAYED");
+            var chosenAgain =
+                    shop.customer
+                            .put("/api/orders/" + orders.get(i) + "/fulfilment", TO_ADDRESS)
+                            .expect(200);
+            assertThat(chosenAgain.number("/conditions/deliveryCost")).isEqualTo(charged.get(i));
+            assertThat(chosenAgain.number("total")).isEqualTo(Shop.TOTAL + charged.get(i));
+        }
+        shop.pay(orders.getLast());
+
+        assertThat(charged).contains(2_000L, 4_000L, 1_000L).doesNotContain(9_000L);
+        await().untilAsserted(() -> assertThat(shop.brokenChecks()).isEmpty());
+    }
+
+    @Test
+    void an_order_keeps_its_vat_and_its_days_for_a_withdrawal() {
+        save("vat", "{\"percent\":5.5}").expect(200);
+        var order = shop.placed();
+
+        save("vat", "{\"percent\":20}").expect(200);
+        save("region", region("Asia/Seoul", "KRW")).expect(200);
+
+        assertThat(shop.get(order).text("/conditions/vatPercent")).isEqualTo("5.5");
+        assertThat(shop.get(order).number("/conditions/withdrawalDays")).isEqualTo(7);
+        assertThat(shop.get(shop.placed()).number("/conditions/withdrawalDays")).isEqualTo(30);
+    }
+
+    @Test
+    void currency_and_zone_are_fixed_once_an_order_exists() {
+        shop.placed();
+
+        save("region", region("Asia/Seoul", "EUR")).assertProblem(409, "REGION_FIXED");
+        save("region", region("Europe/Paris", "KRW")).assertProblem(409, "REGION_FIXED");
+        assertThat(shop.admin.get("/api/settings").text("regionFixed")).isEqualTo("true");
+    }
+
+    @Test
+    void a_closed_store_takes_no_new_orders_and_hands_over_its_earlier_ones() {
+        var store = UUID.randomUUID();
+        var there = ",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":\"%s\"}".formatted(store);
+        var before = shop.admin.get("/api/settings").at("/settings/pickup/stores").toString();
+        var others = before.substring(1, before.length() - 1);
+        save("pickup", pickup(true, others + "," + store(store, false))).expect(200);
+        var order = shop.pay(shop.accept(shop.order(there).expect(202).orderId()));
+
+        save("pickup", pickup(true, others)).assertProblem(409, "STORE_IN_USE");
+        save("pickup", pickup(true, others + "," + store(store, true))).expect(200);
+
+        shop.order(there).expect(400);
+        assertThat(shop.customer.get("/api/stores").content()).doesNotContain(store.toString());
+        assertThat(shop.customer.get("/api/stores?all=true").content()).contains(store.toString());
+        save("pickup", pickup(false, others + "," + store(store, true))).expect(200);
+        assertThat(shop.admin.post(order, "readiness").expect(200).text("/pickup/storeId"))
+                .isEqualTo(store.toString());
+        assertThat(
+                        save("delivery", "{\"offered\":false,\"cost\":0,\"countries\":[]}")
+                                .invalidField())
+                .isEqualTo("value.offered");
+    }
+
+    @Test
+    void limits_and_the_age_check_apply_to_the_next_order() {
+        save(
+                        "limits",
+                        "{\"bottlesMax\":2,\"lapsedOrdersMax\":0,\"pause\":\"PT1H\",\"reservedUnitsMax\":1}")
+                .expect(200);
+        assertThat(shop.order("").code()).isEqualTo("UNPAID_LIMIT_REACHED");
+
+        save("age", "{\"adultCheck\":\"ORDER\"}").expect(200);
+        shop.order("").assertProblem(403, "ADULT_CHECK_REQUIRED");
+    }
+
+    @Test
+    void each_wording_of_the_terms_is_a_version_that_stays_readable() {
+        var first =
+                save("terms", "{\"ko\":\"하나\",\"en\":\"One\"}")
+                        .text("/settings/texts/terms/version");
+        save("privacy", "{\"ko\":\"비밀\",\"en\":\"Private\"}").expect(200);
+        save("terms", "{\"ko\":\"둘\",\"en\":\"Two\"}").expect(200);
+
+        var texts = save("terms", "{\"ko\":\"둘\",\"en\":\"Two\"}").at("/settings/texts");
+
+        assertThat(texts.at("/terms/version").asString()).isNotEqualTo(first);
+        assertThat(texts.at("/terms/earlierVersions").toString()).isEqualTo("[\"" + first + "\"]");
+        assertThat(texts.at("/privacy/text/en").asString()).isEqualTo("Private");
+        assertThat(shop.visitor.get("/shop-texts/TERMS/" + first).text("ko")).isEqualTo("하나");
+    }
+
+    @Test
+    void an_uploaded_picture_can_become_the_logo() throws IOException {
+        var file = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(4, 4, BufferedImage.TYPE_INT_ARGB), "png", file);
+        var uploader = shop.admin.with("Content-Type", "image/png");
+
+        var name =
+                uploader.send("POST", "/api/settings/pictures", file.toByteArray())
+                        .expect(200)
+                        .text("name");
+
+        save("look", "{\"name\":\"Cave\",\"logo\":\"%s\",\"accent\":\"#7B1E3A\"}".formatted(name))
+                .expect(200);
+        assertThat(copy.get().look().logoPath()).matches("/api/shop/pictures/[0-9a-f]{32}\\.png");
+        assertThat(copy.get().look().accent()).isEqualTo("#7b1e3a");
+        assertThat(shop.visitor.get("/shop-pictures/" + name).text("type")).isEqualTo("image/png");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    delivery     | {"offered":true,"cost":99,"countries":[]}                             | cost
+                    delivery     | {"offered":true,"cost":0,"countries":["XX"]}                          | countries
+                    pickup       | {"offered":true,"collectWithin":"P14D","stores":[]}                   | stores
+                    look         | {"name":"Cave","logo":"unknown.png"}                                  | logo
+                    look         | {"name":"Cave","accent":"red"}                                        | accent
+                    merchant     | {"name":"A","address":"B","phone":"1","email":"a@b.example","representative":"C","businessNumber":"2"} | mailOrderNumber
+                    region       | {"country":"KR","zone":"Seoul","currency":"KRW","withdrawalDays":7}   | zone
+                    region       | {"country":"KR","zone":"Asia/Seoul","currency":"KRW","withdrawalDays":6} | withdrawalDays
+                    times-to-pay | {"paymentWindow":"PT5S","reservationWindow":"PT24H"}                  | paymentWindow
+                    vat          | {"percent":-1}                                                        | percent
+                    """)
+    void an_unusable_value_is_named_and_changes_nothing(
+            String section, String value, String field) {
+        var before = copy.get();
+
+        assertThat(save(section, value).expect(400).invalidField()).isEqualTo("value." + field);
+        copy.refresh();
+        assertThat(copy.get()).isEqualTo(before);
+    }
+
+    private OrderId placedForDelivery() {
+        return shop.order(",\"fulfilment\":" + TO_ADDRESS).expect(202).orderId();
+    }
+
+    private Answer save(String section, String value) {
+        return save(section, copy.get().version(), value);
+    }
+
+    private Answer save(String section, long basedOn, String value) {
+        return shop.admin.put(
+                "/api/settings/" + section,
+                "{\"basedOn\":%d,\"value\":%s}".formatted(basedOn, value));
+    }
+
+    private static String costing(long cost) {
+        return "{\"offered\":true,\"cost\":%d,\"countries\":[]}".formatted(cost);
+    }
+
+    private static String region(String zone, String currency) {
+        return "{\"country\":\"KR\",\"zone\":\"%s\",\"currency\":\"%s\",\"withdrawalDays\":30}"
+                .formatted(zone, currency);
+    }
+
+    private static String pickup(boolean offered, String stores) {
+        return "{\"offered\":%s,\"collectWithin\":\"P14D\",\"stores\":[%s]}"
+                .formatted(offered, stores);
+    }
+
+    private static String store(UUID id, boolean closed) {
+        var text = "{\"ko\":\"대구\",\"en\":\"Daegu\"}";
+        return "{\"id\":\"%s\",\"name\":%s,\"address\":%s,\"hours\":%s,\"licence\":\"1\",\"closed\":%s}"
+                .formatted(id, text, text, text, closed);
+    }
+}

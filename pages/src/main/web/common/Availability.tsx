@@ -1,0 +1,29 @@
+import { messages } from "../messages";
+import type { Wine } from "./api";
+import { number, time, weekday } from "./format";
+import type { Sales } from "./sales";
+
+type Props = { of: Wine } & Sales;
+
+/** How many bottles this customer can get, or from when. */
+export function Availability(props: Props) {
+  const [figure, words] = describe(props);
+  return (
+    <p class="stock">
+      {typeof figure === "number" ? <b>{number(figure)}</b> : <b class="soft">{figure}</b>} {words}
+    </p>
+  );
+}
+
+function describe({ of: wine, release, share }: Props) {
+  const text = messages.shelf;
+  const queue = ({ waiting }: { waiting: number }) => waiting > 0 && text.waiting(waiting);
+  if (share) return [share.quantity - share.taken, text.yours(wine.packSize)];
+  if (wine.available > 0) return [wine.available, messages.left(wine.packSize)];
+  if (!release) return [wine.forSale === false ? text.offSale : text.soldOut, queue(wine)];
+  if (release.status === "SCHEDULED")
+    return [`${weekday(release.startsAt)} ${time(release.startsAt)}`, text.onSale];
+  return release.status === "OPEN"
+    ? [release.remaining, text.leftInRelease(wine.packSize)]
+    : [text.inRelease, queue(release)];
+}

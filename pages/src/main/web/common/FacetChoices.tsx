@@ -1,0 +1,98 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { messages } from "../messages";
+import { choiceTexts as text } from "../messages/shelf";
+import type { Api } from "./api";
+import { choiceLabel, FACETS, type ChoicesProps } from "./FacetFilters";
+import { Failure } from "./Failure";
+import { number } from "./format";
+import { language } from "./language";
+import { useLoaded } from "./useLoaded";
+
+const FIRST = 20;
+const MAX = 100;
+const UNTIL_TYPED = 250;
+
+/** The choices of one filter with the numbers of their wines. A long list can be searched. */
+export function FacetChoices({ facet, search, choose }: ChoicesProps) {
+  const [find, setFind] = useState("");
+  const [size, setSize] = useState(FIRST);
+  const group = useRef<HTMLDivElement>(null);
+  const timer = useRef(0);
+  // The group takes the focus, and not its field, because that would open a phone's keyboard.
+  useEffect(() => group.current!.focus({ preventScroll: true }), []);
+
+  const of = facet === "bottleMl" ? "BOTTLE_ML" : facet.toUpperCase();
+  const counted = new URLSearchParams({
+    ...Object.fromEntries(search),
+    of,
+    find,
+    size: String(size),
+  });
+  counted.delete("page");
+  const { data, problem } = useLoaded<Api["Choices"]>(`/api/products/facets?${counted}`);
+  const chosen = search.get(facet);
+  const isLong = useRef(false);
+  isLong.current ||= !!data && data.total > FIRST;
+
+  return (
+    <div class="choices stack" role="group" aria-label={FACETS[facet]} tabIndex={-1} ref={group}>
+      {isLong.current && (
+        <input
+          class="input"
+          type="search"
+          aria-label={text.find}
+          placeholder={text.find}
+          maxLength={100}
+          onInput={(event) => {
+            // The form around this field would otherwise search for wines.
+            event.stopPropagation();
+            clearTimeout(timer.current);
+            timer.current = setTimeout(setFind, UNTIL_TYPED, event.currentTarget.value);
+          }}
+          onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
+        />
+      )}
+      <Failure of={problem} />
+      {!data && !problem && <progress aria-label={FACETS[facet]} />}
+      <ul>
+        {chosen && (
+          <li>
+            <button type="button" onClick={() => choose("")}>
+              {messages.shelf.all}
+            </button>
+          </li>
+        )}
+        {data?.content.map((choice) => (
+          <li key={choice.en}>
+            <button
+              type="button"
+              aria-current={chosen === choice.en || chosen === choice.ko}
+              onClick={() => choose(choice[language])}
+            >
+              {choiceLabel(facet, choice[language])}{" "}
+              <span class="soft">{number(choice.wines)}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {data?.total === 0 && <p role="status">{text.none}</p>}
+      {data && data.total > data.content.length && (
+        <p class="soft">
+          {text.some(data.content.length, data.total)}{" "}
+          {size < MAX && (
+            <button
+              class="link"
+              type="button"
+              onClick={() => {
+                setSize(MAX);
+                group.current!.focus({ preventScroll: true });
+              }}
+            >
+              {text.more}
+            </button>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}

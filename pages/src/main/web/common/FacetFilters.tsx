@@ -1,0 +1,68 @@
+import type { ComponentType } from "preact";
+import { useState } from "preact/hooks";
+import { messages } from "../messages";
+import { volume } from "./format";
+import { useQuery } from "./router";
+
+const { producer, vintage, size } = messages.wine.facts;
+const { country, region, grape } = messages.shelf;
+
+/** The labels of the filters, by their parameters in the address and in the API. */
+export const FACETS = { country, region, grape, producer, vintage, bottleMl: size };
+
+export type Facet = keyof typeof FACETS;
+
+export type ChoicesProps = {
+  facet: Facet;
+  /** The search whose wines are counted. */
+  search: URLSearchParams;
+  /** An empty value removes the filter. */
+  choose: (value: string) => void;
+};
+
+/** The address has a choice as its name in the reader's language, so it needs no request to be
+ * shown. */
+export const choiceLabel = (facet: Facet, value: string) =>
+  facet === "bottleMl" ? volume(Number(value)) : value;
+
+type Props = { search: URLSearchParams; Choices: ComponentType<ChoicesProps> };
+
+/** A button for each filter. Its choices are counted and shown only when it is pressed. */
+export function FacetFilters({ search, Choices }: Props) {
+  const [query, change] = useQuery();
+  const [open, setOpen] = useState<Facet>();
+  const close = () => {
+    document.getElementById(`facet-${open}`)?.focus();
+    setOpen(undefined);
+  };
+  return (
+    <div class="row facets" onKeyDown={({ key }) => key === "Escape" && close()}>
+      {(Object.keys(FACETS) as Facet[]).map((facet) => {
+        const value = query.get(facet);
+        return (
+          <button
+            class={value ? "chip chosen" : "chip"}
+            type="button"
+            id={`facet-${facet}`}
+            aria-expanded={open === facet}
+            onClick={() => setOpen(open === facet ? undefined : facet)}
+          >
+            {FACETS[facet]}
+            {value && `: ${choiceLabel(facet, value)}`}
+          </button>
+        );
+      })}
+      {open && (
+        <Choices
+          key={open}
+          facet={open}
+          search={search}
+          choose={(value) => {
+            change({ [open]: value, page: "" });
+            close();
+          }}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+import { messages } from "../messages";
+import { useQuery } from "./router";
+
+/**
+ * Links to the first page, the last page and the neighbours of the current one. The page is the
+ * parameter `page` of the address, and counts from 0.
+ */
+export function Pagination({ number, pages }: { number: number; pages: number }) {
+  const [query] = useQuery();
+  const to = (page: number) => {
+    query.set("page", String(page));
+    return `?${query}`;
+  };
+  const shown = [...new Set([0, number - 1, number, number + 1, pages - 1])].filter(
+    (page) => page >= 0 && page < pages,
+  );
+  return (
+    <nav class="pagination" aria-label={messages.shelf.pages}>
+      {shown.map((page, index) => (
+        <>
+          {page - shown[index - 1]! > 1 && <i aria-hidden="true">…</i>}
+          {page === number ? (
+            <span aria-current="page">{page + 1}</span>
+          ) : (
+            <a href={to(page)}>{page + 1}</a>
+          )}
+        </>
+      ))}
+      {number + 1 < pages && (
+        <a href={to(number + 1)} rel="next">
+          {messages.shelf.next}
+        </a>
+      )}
+    </nav>
+  );
+}

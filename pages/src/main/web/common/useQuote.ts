@@ -1,0 +1,30 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Api, Order, Quote } from "./api";
+import { repeatWhileAway } from "./postOnce";
+import { Away, call, Refused, type Problem } from "./session";
+
+type Answer = { quote?: Quote; problem?: Problem };
+
+/**
+ * Asks order-service what the order would cost without some of its bottles. The answer is empty
+ * without a request, and while the request is under way.
+ */
+export function useQuote(order: Order, request: Api["NewQuote"] | undefined): Answer {
+  const key = request && JSON.stringify([order.id, order.total, order.status, request]);
+  const [answer, setAnswer] = useState<Answer & { key: string }>();
+  useEffect(() => {
+    if (!key) return;
+    let isCurrent = true;
+    repeatWhileAway(() => call<Quote>("POST", `/api/orders/${order.id}/quotes`, { body: request }))
+      .then((quote) => ({ quote }), failureOf)
+      .then((it) => isCurrent && setAnswer({ key, ...it }));
+    return () => void (isCurrent = false);
+  }, [key]);
+  return answer && answer.key === key ? answer : {};
+}
+
+function failureOf(error: unknown): Answer {
+  if (error instanceof Refused) return { problem: error.problem };
+  if (error instanceof Away) return { problem: { status: 0, code: "AWAY" } };
+  throw error;
+}

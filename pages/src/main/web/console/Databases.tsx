@@ -1,0 +1,102 @@
+import { ConfirmButton } from "../common/ConfirmButton";
+import { day, duration, seconds } from "../common/format";
+import { call } from "../common/session";
+import { createStore } from "../common/store";
+import { useLoaded } from "../common/useLoaded";
+import { useEffect } from "preact/hooks";
+import type { Database, Databases } from "./api";
+import { Reason } from "./Board";
+import { Runbook } from "./Runbook";
+import paths from "./paths.json";
+import { text } from "./text";
+
+const PATH = "/api/databases";
+
+/** The last answer, which the verdict of the system page shares with the notices. */
+const known = createStore<Database[]>([]);
+
+const moment = (at: string) => `${day(at)} ${seconds(at)}`;
+
+const rewound = (databases: Database[]) =>
+  databases.flatMap(({ service, rewind }) => (rewind ? [{ service, ...rewind }] : []));
+
+/** Several services may use one server, so only the largest difference is kept for each. */
+function differingClocks(databases: Database[]) {
+  const clocks = databases
+    .flatMap(({ service, differingClocks }) => differingClocks.map((it) => ({ service, ...it })))
+    .toSorted((a, b) => Math.abs(a.aheadMillis) - Math.abs(b.aheadMillis));
+  return [...new Map(clocks.map((clock) => [clock.server, clock])).values()];
+}
+
+/** Describes in a few words each what is wrong with the databases. */
+export function useDatabaseFaults() {
+  const databases = known.use();
+  const rewinds = rewound(databases).length;
+  return [
+    ...(rewinds > 0 ? [text.databases.rewound(rewinds)] : []),
+    ...differingClocks(databases).map(({ server }) => text.databases.clockDiffers(server)),
+  ];
+}
+
+/** Tells administrators, on every page, that a database went back in time or a clock differs. */
+export function DatabaseNotices() {
+  const { data, reload } = useLoaded<Databases>(PATH, () => 10_000);
+  useEffect(() => void (data && known.set(data.databases)), [data]);
+  const rewinds = rewound(data?.databases ?? []);
+  const clocks = differingClocks(data?.databases ?? []);
+
+  const resolve = async ({ reason }: Record<string, string>) => {
+    for (const { service, id } of rewinds) {
+      await call("POST", `${PATH}/${service}/rewinds/${id}/resolution`, { body: { reason } });
+    }
+    await reload();
+  };
+  return (
+    <>
+      {rewinds.length > 0 && (
+        <section class="notice danger stack" aria-label={text.databases.rewoundTitle}>
+          <strong role="alert">{text.databases.rewoundTitle}</strong>
+          <ul>
+            {rewinds.map(({ service, lostAfter, noticedAt }) => (
+              <li>
+                {text.databases.lost(service, moment(lostAfter), moment(noticedAt))}{" "}
+                {text.databases.effect(service)}
+              </li>
+            ))}
+          </ul>
+          <Runbook section="a-database-went-back-in-time" />
+          <div class="row">
+            <a href={paths.audit}>{text.databases.toAudit}</a>
+            <ConfirmButton
+              label={text.databases.resolve}
+              title={text.databases.resolveTitle}
+              keep={text.databases.notYet}
+              action={resolve}
+            >
+              <p>{text.databases.resolveDetail(rewinds.map((it) => it.service).join(", "))}</p>
+              <Reason />
+            </ConfirmButton>
+          </div>
+        </section>
+      )}
+      {clocks.length > 0 && (
+        <section class="notice warning stack" aria-label={text.databases.clocksTitle}>
+          <p role="status">
+            {clocks
+              .map(({ server, service, aheadMillis }) =>
+                text.databases.clock(
+                  server,
+                  service,
+                  duration(Math.round(Math.abs(aheadMillis) / 1000)),
+                  aheadMillis > 0,
+                ),
+              )
+              .join(" ")}{" "}
+            {text.databases.clocksEffect}
+          </p>
+          <Runbook section="clocks-differ" />
+        </section>
+      )}
+    </>
+  );
+}

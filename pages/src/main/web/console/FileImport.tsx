@@ -1,0 +1,243 @@
+import type { ComponentChildren } from "preact";
+import { useId, useState } from "preact/hooks";
+import type { Api } from "../common/api";
+import { fieldsOf } from "../common/Field";
+import { call } from "../common/session";
+import { useAction } from "../common/useAction";
+import { Table } from "./Board";
+import { FileFailure } from "./FileFailure";
+import { FileField } from "./stock/FileField";
+import { text } from "./text";
+
+type Preview = Api["FilePreview"];
+type Column = Api["FileColumn"];
+
+/** A file with the merchant's choice of columns, as the calls of an import take it. */
+export type ChosenFile = {
+  name: string;
+  body: Blob;
+  headers: Record<string, string>;
+  /** The parameters `titleRow` and `columns`. */
+  query: Record<string, string>;
+};
+
+type Props = {
+  /** The call that answers a file with its `FilePreview`. */
+  columnsPath: string;
+  label: string;
+  hint: string;
+  /** The label of each field, by its name in the API. */
+  fields: Record<string, string>;
+  /** If given, other fields are shown only if they have a column, or on request. */
+  mainFields?: string[];
+  button: string;
+  /** Is given the file, and the values of the inputs in `children`. A refusal is shown. */
+  action: (file: ChosenFile, inputs: Record<string, string>) => Promise<unknown>;
+  /** Is called when the file or a column changes, so that an earlier result can be removed. */
+  onChange?: () => void;
+  /** Whether the choice stays on the page after the action, as it should after a dry run. */
+  staysOpen?: boolean;
+  /** Further inputs of the import, which are shown above the button. */
+  children?: ComponentChildren;
+};
+
+const HEADERS = { "Content-Type": "application/octet-stream" };
+const COMPRESSED_FROM_BYTES = 256 * 1024;
+
+/** Lets the merchant choose a file, see how it is read, and choose the column of each field. */
+export function FileImport(props: Props) {
+  const { columnsPath, label, hint, fields, button, action, onChange, staysOpen, children } = props;
+  const [chosen, setChosen] = useState<{ name: string; body: Blob; preview: Preview }>();
+  const { isBusy, problem, run } = useAction();
+  const words = text.files;
+
+  const show = async (name: string, body: Blob, query = "") => {
+    const options = { body, headers: HEADERS };
+    setChosen({ name, body, preview: await call("POST", columnsPath + query, options) });
+  };
+  const open = (file: File) =>
+    run(async () => {
+      setChosen(undefined);
+      onChange?.();
+      await show(file.name, await contentOf(file));
+    });
+  const fileField = (
+    <FileField
+      accept=".xlsx,.xls,.csv,.tsv,.txt"
+      label={label}
+      hint={hint}
+      onChoose={(file) => void open(file)}
+    />
+  );
+  if (!chosen) {
+    return (
+      <div class="stack">
+        {fileField}
+        {isBusy && <p role="status">{words.reading}</p>}
+        <FileFailure of={problem} />
+      </div>
+    );
+  }
+
+  const { name, body, preview } = chosen;
+  const chooseTitles = (row: string) =>
+    run(async () => {
+      onChange?.();
+      await show(name, body, `?titleRow=${row}`);
+    });
+  const chooseColumn = (field: string, column: number | undefined) => {
+    onChange?.();
+    const changed = preview.fields.map((it) =>
+      it.name === field ? { name: field, required: it.required, ...(column && { column }) } : it,
+    );
+    setChosen({ name, body, preview: { ...preview, fields: changed } });
+  };
+  const submit = (event: SubmitEvent) => {
+    const inputs = fieldsOf(event);
+    void run(async () => {
+      await action({ name, body, headers: HEADERS, query: queryOf(preview) }, inputs);
+      if (!staysOpen) setChosen(undefined);
+    });
+  };
+  return (
+    <div class="stack">
+      {fileField}
+      <form class="stack file-import" onSubmit={submit}>
+        <p>{(preview.remembered ? words.remembered : words.guessed)(preview.rows)}</p>
+        <TitleRow of={preview} onChoose={(row) => void chooseTitles(row)} />
+        <Columns
+          of={preview}
+          labels={fields}
+          mainFields={props.mainFields}
+          onChoose={chooseColumn}
+        />
+        {children}
+        <div class="row">
+          <button class="button primary" aria-disabled={isBusy}>
+            {button}
+          </button>
+        </div>
+      </form>
+      <FileFailure of={problem} />
+    </div>
+  );
+}
+
+function TitleRow({ of: preview, onChoose }: { of: Preview; onChoose: (row: string) => void }) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{text.files.titleRow}</label>
+      <select
+        class="input"
+        id={id}
+        value={preview.titleRow}
+        onChange={({ currentTarget }) => onChoose(currentTarget.value)}
+      >
+        <option value={0}>{text.files.noTitles}</option>
+        {preview.topRows.map((row) => (
+          <option value={row.number}>
+            {row.number}: {row.text}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+type ColumnsProps = {
+  of: Preview;
+  labels: Record<string, string>;
+  mainFields: string[] | undefined;
+  onChoose: (field: string, column: number | undefined) => void;
+};
+
+function Columns({ of: { fields, columns }, labels, mainFields, onChoose }: ColumnsProps) {
+  // A field stays in the table after its column was removed, so that the focus is not lost.
+  const [shown, setShown] = useState(mainFields);
+  const isShown = ({ name, column }: Api["FileField"]) =>
+    !shown || shown.includes(name) || !!column;
+  const id = useId();
+  const words = text.files;
+  const offered = columns.filter(({ title, examples }) => title || examples.length > 0);
+  const leftOut = columns
+    .filter((it) => it.examples.length > 0 && !fields.some(({ column }) => column === it.number))
+    .map((it) => it.title || lettersOf(it.number));
+  return (
+    <>
+      <Table label={words.columns}>
+        <thead>
+          <tr>
+            {[words.field, words.column, words.examples].map((title) => (
+              <th scope="col">{title}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {fields.filter(isShown).map(({ name, required, column }) => (
+            <tr key={name}>
+              <th scope="row">
+                <label for={`${id}-${name}`}>{labels[name] ?? name}</label>
+                {required && <span class="soft"> ({words.required})</span>}
+              </th>
+              <td>
+                <select
+                  class="input"
+                  id={`${id}-${name}`}
+                  required={required}
+                  value={column ?? ""}
+                  onChange={({ currentTarget }) => {
+                    setShown(shown && [...shown, name]);
+                    onChoose(name, Number(currentTarget.value) || undefined);
+                  }}
+                >
+                  <option value="">{required ? words.choose : words.notImported}</option>
+                  {offered.map((it) => (
+                    <option value={it.number}>{nameOf(it)}</option>
+                  ))}
+                </select>
+              </td>
+              <td class="soft examples">
+                {column && (columns[column - 1]?.examples.join(" · ") || words.emptyColumn)}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+      {!fields.every(isShown) && (
+        <div class="row">
+          <button class="button" type="button" onClick={() => setShown(undefined)}>
+            {words.allFields}
+          </button>
+        </div>
+      )}
+      {leftOut.length > 0 && <p class="soft">{words.leftOut(leftOut)}</p>}
+    </>
+  );
+}
+
+const nameOf = ({ number, title, examples }: Column) =>
+  `${lettersOf(number)}: ${title || examples[0]}`;
+
+/** Returns the letters by which a spreadsheet names a column: 1 is A, and 27 is AA. */
+const lettersOf = (column: number): string =>
+  column === 0
+    ? ""
+    : lettersOf(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26));
+
+const queryOf = ({ titleRow, fields }: Preview) => ({
+  titleRow: String(titleRow),
+  columns: fields.flatMap(({ name, column }) => (column ? `${name}:${column}` : [])).join(","),
+});
+
+/**
+ * Copies the file, so that the import gets what the preview showed even if the file is saved again
+ * meanwhile. A large file is compressed, because the gateway waits only briefly for a body.
+ */
+function contentOf(file: File) {
+  const isLarge = file.size >= COMPRESSED_FROM_BYTES;
+  const content = isLarge
+    ? file.stream().pipeThrough(new CompressionStream("gzip"))
+    : file.stream();
+  return new Response(content).blob();
+}

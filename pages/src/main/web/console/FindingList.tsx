@@ -1,0 +1,170 @@
+import { useId, useState } from "preact/hooks";
+import { ConfirmButton } from "../common/ConfirmButton";
+import { Failure } from "../common/Failure";
+import { deadline, money } from "../common/format";
+import { language } from "../common/language";
+import { call, get } from "../common/session";
+import { useAction } from "../common/useAction";
+import type { Finding, OfferedRepairs } from "./api";
+import { AuditRule } from "./AuditRule";
+import { Reason } from "./Board";
+import { Rows, useSearch, type Column } from "./Rows";
+import { Since } from "./Since";
+import { text } from "./text";
+
+const PATH = "/api/audit/findings";
+
+type Props = { finding: Finding; update: (it: Finding) => void };
+
+/** The services record an operator's id after the name. */
+const nameOf = (operator: string) => operator.replace(/ \([\da-f-]{36}\)$/, "");
+
+const columns: Column<Finding>[] = [
+  {
+    title: text.finding,
+    cell: ({ rule, detail, acknowledgement, repair }) => (
+      <>
+        <strong lang="en">{detail}</strong>
+        <p class="soft">
+          <AuditRule name={rule} />
+        </p>
+        {acknowledgement && (
+          <p>
+            {text.acknowledgedBy(
+              nameOf(acknowledgement.by),
+              deadline(acknowledgement.at),
+              acknowledgement.reason,
+            )}
+          </p>
+        )}
+        {repair && <p>{text.repairedBy(nameOf(repair.by), deadline(repair.at))}</p>}
+      </>
+    ),
+  },
+  { title: text.since, cell: ({ foundAt }) => <Since at={foundAt} />, isAmount: true },
+  {
+    title: text.action,
+    cell: (finding, update, isOver) =>
+      !isOver &&
+      finding.status !== "RESOLVED" && (
+        <div class="row">
+          <Repair finding={finding} update={update} />
+          {finding.status === "OPEN" && <Acknowledge finding={finding} update={update} />}
+        </div>
+      ),
+    isAmount: true,
+  },
+];
+
+/** The violations that the audit has found, each with its repairs. */
+export function FindingList({ checkedAt }: { checkedAt: string | undefined }) {
+  const search = useSearch(["status"], { status: "OPEN" });
+  return (
+    <Rows<Finding>
+      title={text.findings}
+      // Each audit changes the fragment, which starts the list afresh. Browsers do not send it.
+      path={`${PATH}?${search}&size=50#${checkedAt}`}
+      idOf={({ id }) => id}
+      columns={columns}
+      none={text.noFindings}
+      aside={
+        <nav class="row" aria-label={text.findings}>
+          {Object.entries(text.findingStates).map(([status, label]) =>
+            status === search.get("status") ? (
+              <strong aria-current="true">{label}</strong>
+            ) : (
+              <a href={`?status=${status}`}>{label}</a>
+            ),
+          )}
+        </nav>
+      }
+    />
+  );
+}
+
+/** Asks for a new preview each time that the dialog opens, and after each failure. */
+function Repair({ finding, update }: Props) {
+  const path = `${PATH}/${finding.id}/repairs`;
+  const [offered, setOffered] = useState<OfferedRepairs>();
+  const [index, choose] = useState(0);
+  const { isBusy, problem, run } = useAction();
+  const group = useId();
+  const chosen = offered?.repairs[index];
+
+  const preview = () =>
+    run(async () => {
+      setOffered(undefined);
+      choose(0);
+      setOffered(await get<OfferedRepairs>(path));
+    });
+  const repair = async () => {
+    const { service, name, version } = chosen!;
+    try {
+      update(await call<Finding>("POST", path, { body: { service, name, version } }));
+    } catch (error) {
+      void preview();
+      throw error;
+    }
+  };
+
+  return (
+    <ConfirmButton
+      label={text.repair}
+      title={text.repairTitle}
+      keep={text.keep}
+      action={repair}
+      onToggle={(isOpen) => isOpen && void preview()}
+      isBlocked={!chosen}
+    >
+      {isBusy && <p role="status">{text.repairsLoading}</p>}
+      {offered?.repairs.length === 0 && <p>{text.noRepairs}</p>}
+      {offered && chosen && (
+        <>
+          <fieldset class="row">
+            <legend class="visually-hidden">{text.repair}</legend>
+            {offered.repairs.map(({ title }, at) => (
+              <label class="chip">
+                <input
+                  type="radio"
+                  name={group}
+                  checked={at === index}
+                  onChange={() => choose(at)}
+                />
+                <span>{title[language]}</span>
+              </label>
+            ))}
+          </fieldset>
+          <ol class="preview">
+            {chosen.steps.map((step) => (
+              <li>
+                {step.text[language]} {!!step.amount && <strong>{money(step.amount)}</strong>}
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+      {!!offered?.unavailable.length && (
+        <p class="notice warning">{text.repairsMissing(offered.unavailable.join(", "))}</p>
+      )}
+      <Failure of={problem} />
+    </ConfirmButton>
+  );
+}
+
+function Acknowledge({ finding, update }: Props) {
+  const acknowledge = async ({ reason }: Record<string, string>) =>
+    update(
+      await call<Finding>("POST", `${PATH}/${finding.id}/acknowledgement`, { body: { reason } }),
+    );
+  return (
+    <ConfirmButton
+      label={text.acknowledge}
+      title={text.acknowledgeTitle}
+      keep={text.keep}
+      action={acknowledge}
+    >
+      <p>{text.acknowledgeDetail}</p>
+      <Reason />
+    </ConfirmButton>
+  );
+}

@@ -1,0 +1,83 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { Change } from "../../common/Change";
+import { Field } from "../../common/Field";
+import { call, get } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { GroupField, GROUPS, useGroups } from "../customer/groups";
+import { ImportRemarks, IMPORTS } from "../customer/ImportRemarks";
+import { FileFailure } from "../FileFailure";
+import { text } from "../text";
+
+/** Fills the list of an allocation with the customers of a group. */
+export function ListFromGroup({ setList }: { setList: (list: string) => void }) {
+  const groups = useGroups().data?.filter(({ members }) => members > 0);
+  if (!groups?.length) return null;
+  const words = text.customerGroups;
+  const fill = async ({ groupId, each }: Record<string, string>) => {
+    const members = await get<Api["GroupMember"][]>(`${GROUPS}/${groupId}/members`);
+    setList(members.map(({ email }) => `${email}\t${each}`).join("\n"));
+  };
+  return (
+    <Change title={words.fill} button={words.fillNow} action={fill}>
+      <p class="soft">{words.fillDetail}</p>
+      <GroupField label={text.customerList.group} groups={groups} />
+      <Field
+        name="each"
+        type="number"
+        min={0}
+        max={999}
+        label={words.each}
+        defaultValue="1"
+        required
+      />
+    </Change>
+  );
+}
+
+/** Imports the addresses of a list that have no account, so that they are not left out. */
+export function CreateAccounts({
+  rows,
+  created,
+}: {
+  rows: Api["CheckedRow"][];
+  created: () => void;
+}) {
+  const { isBusy, problem, run } = useAction();
+  const [report, setReport] = useState<Api["ImportedCustomers"]>();
+  const missing = rows.filter(({ fault }) => fault === "NO_MEMBER");
+  if (missing.length === 0) return null;
+  const words = text.customerImport;
+  const create = async () => {
+    // Each address keeps its row, so that a remark names the row of the list.
+    const lines = new Array<string>(missing.at(-1)!.row).fill("");
+    for (const { row, email } of missing) lines[row - 1] = email;
+    const answer = await call<Api["ImportedCustomers"]>(
+      "POST",
+      `${IMPORTS}?titleRow=0&columns=email:1`,
+      {
+        body: lines.join("\n"),
+        headers: { "Content-Type": "application/octet-stream" },
+      },
+    );
+    setReport(answer);
+    created();
+  };
+  return (
+    <div class="notice stack">
+      <div class="row">
+        <button
+          class="button"
+          type="button"
+          aria-disabled={isBusy}
+          onClick={() => void run(create)}
+        >
+          {words.createAccounts(missing.length)}
+        </button>
+        <span>{words.createAccountsDetail}</span>
+      </div>
+      {report && <ImportRemarks of={report} />}
+      <FileFailure of={problem} />
+    </div>
+  );
+}

@@ -1,0 +1,13 @@
+import { text } from "../text";
+import { TextArea } from "../TextArea";
+
+/** The merchant's words in the offers of an allocation. */
+export const MessageField = ({ value }: { value?: string | undefined }) => (
+  <TextArea
+    name="message"
+    label={text.allocation.message}
+    hint={text.allocation.messageHint}
+    maxLength={2000}
+    defaultValue={value}
+  />
+);

@@ -1,0 +1,82 @@
+import { useState } from "preact/hooks";
+import { call } from "../../common/session";
+import { useLoaded } from "../../common/useLoaded";
+import type { Announcement } from "../api";
+import { Board } from "../Board";
+import { DeleteButton } from "../DeleteButton";
+import paths from "../paths.json";
+import { Section } from "../Section";
+import { text } from "../text";
+import { AnnouncementState, subjectOf } from "./AnnouncementState";
+import { DraftForm } from "./DraftForm";
+import { Preview } from "./Preview";
+import { Progress, SendForm } from "./Sending";
+
+const pace = ({ status, waiting }: Announcement) =>
+  status === "SCHEDULED" || status === "SENDING" || waiting > 0 ? 2_000 : undefined;
+
+/** An announcement: its draft, its mail, and its sending. */
+export function AnnouncementPage({ id }: { id: string }) {
+  const path = `/api/announcements/${id}`;
+  const { data: it, problem, reload } = useLoaded<Announcement>(path, pace);
+  const [isEdited, setEdited] = useState(false);
+  const [saves, setSaves] = useState(0);
+  if (problem) return <Board title={text.notFound} />;
+  if (!it) return <main id="main" class="page" aria-busy="true" />;
+  const words = text.announcement;
+  const isDraft = it.status === "DRAFT";
+
+  return (
+    <Board
+      title={subjectOf(it)}
+      aside={
+        <>
+          <AnnouncementState of={it} />
+          {isDraft && (
+            <div class="row push">
+              <DeleteButton
+                name={subjectOf(it)}
+                path={path}
+                detail={words.deleteDetail}
+                list={paths.announcements}
+              />
+            </div>
+          )}
+        </>
+      }
+    >
+      {isDraft ? (
+        <Section title={words.states.DRAFT} span={5}>
+          <DraftForm
+            key={saves}
+            draft={it}
+            button={text.save}
+            onEdit={() => setEdited(true)}
+            save={async (body) => {
+              await call("PUT", path, { body });
+              await reload();
+              setEdited(false);
+              setSaves(saves + 1);
+            }}
+          />
+        </Section>
+      ) : (
+        <Section title={words.sending} span={5}>
+          <Progress of={it} reload={reload} />
+        </Section>
+      )}
+      <Section title={words.mail} span={7}>
+        <Preview key={saves} path={path} />
+      </Section>
+      {isDraft && (
+        <Section title={words.sending}>
+          {isEdited ? (
+            <p class="notice warning">{words.saveFirst}</p>
+          ) : (
+            <SendForm path={path} reload={reload} />
+          )}
+        </Section>
+      )}
+    </Board>
+  );
+}

@@ -1,0 +1,18 @@
+import { language } from "../../common/language";
+import type { Announcement } from "../api";
+import { text } from "../text";
+
+const LOOKS = {
+  DRAFT: "",
+  SCHEDULED: "warning",
+  SENDING: "warning",
+  SENT: "success",
+  STOPPED: "ended",
+} satisfies Record<Announcement["status"], string>;
+
+export const AnnouncementState = ({ of: { status } }: { of: Announcement }) => (
+  <span class={`badge ${LOOKS[status]}`}>{text.announcement.states[status]}</span>
+);
+
+export const subjectOf = ({ subject }: Announcement) =>
+  subject[language] || subject.ko || subject.en || "";

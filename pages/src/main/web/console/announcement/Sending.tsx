@@ -1,0 +1,148 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { now } from "../../common/clock";
+import { ConfirmButton } from "../../common/ConfirmButton";
+import { Failure } from "../../common/Failure";
+import { Field } from "../../common/Field";
+import { deadline, duration, instantOf, number } from "../../common/format";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import type { Announcement } from "../api";
+import { text } from "../text";
+
+type Reload = { reload: () => Promise<void> };
+type Estimate = Api["AnnouncementEstimate"];
+
+const useEstimate = (path: string, sendAt: string | undefined) =>
+  useLoaded<Estimate>(`${path}/estimate${sendAt ? `?sendAt=${sendAt}` : ""}`, () => 15_000);
+
+const roundedUp = (seconds: number) => (seconds > 60 ? Math.ceil(seconds / 60) * 60 : seconds);
+
+/** Who gets the announcement, how long that takes, and whether the last mail comes too late. */
+function EstimateText({ of: it }: { of: Estimate }) {
+  const words = text.announcement;
+  return (
+    <div class="stack" role="status">
+      <p>
+        {words.recipients(it.recipients, it.leftOut)}{" "}
+        {it.recipients > 0 &&
+          words.takes(duration(roundedUp(it.seconds)), it.perSecond, deadline(it.lastAt))}
+      </p>
+      {it.late && it.opensAt && (
+        <p class="notice warning">
+          {Date.parse(it.opensAt) <= now() ? words.hasOpened : words.tooLate(deadline(it.opensAt))}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Sends the draft at `path` now, or at a chosen time. */
+export function SendForm({ path, reload }: { path: string } & Reload) {
+  const [typed, setTyped] = useState("");
+  const sendAt = typed ? instantOf(typed) : undefined;
+  const { data: estimate, problem } = useEstimate(path, sendAt);
+  const words = text.announcement;
+  return (
+    <div class="stack send-form">
+      <Field
+        type="datetime-local"
+        label={words.sendAt}
+        hint={words.sendAtHint}
+        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+      />
+      <Failure of={problem} />
+      {estimate && (
+        <>
+          <EstimateText of={estimate} />
+          <div class="row">
+            <ConfirmButton
+              label={sendAt ? words.schedule : words.sendNow}
+              title={sendAt ? words.scheduleTitle(deadline(sendAt)) : words.sendTitle}
+              keep={text.keep}
+              class="primary"
+              action={async () => {
+                await call("PUT", `${path}/sending`, { body: { sendAt } });
+                await reload();
+              }}
+            >
+              <EstimateText of={estimate} />
+            </ConfirmButton>
+          </div>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** An announcement that is no longer a draft. */
+export function Progress({ of: it, reload }: { of: Announcement } & Reload) {
+  const path = `/api/announcements/${it.id}`;
+  const words = text.announcement;
+  const stop = async () => {
+    await call("DELETE", `${path}/sending`);
+    await reload();
+  };
+  if (it.status === "SCHEDULED") return <Scheduled path={path} sendAt={it.sendAt!} stop={stop} />;
+
+  const notSent = it.recipients - it.sent - it.waiting;
+  const figures = { recipients: it.recipients, sent: it.sent, waiting: it.waiting, notSent };
+  return (
+    <div class="stack">
+      {it.stopReason && <p class="notice warning">{words.stopReasons[it.stopReason]}</p>}
+      {it.status === "SENDING" && (
+        <progress
+          aria-label={words.sending}
+          max={it.recipients}
+          value={it.recipients - it.waiting}
+        />
+      )}
+      <dl class="stats">
+        {Object.entries(figures).map(([name, value]) => (
+          <div>
+            <dt>{words.figures[name as keyof typeof figures]}</dt>
+            <dd>{number(value)}</dd>
+          </div>
+        ))}
+      </dl>
+      {notSent > 0 && <p class="soft">{words.notSentDetail}</p>}
+      {it.status === "SENDING" && (
+        <div class="row">
+          <ConfirmButton
+            label={words.stop}
+            title={words.stopTitle}
+            keep={text.keep}
+            class="danger"
+            action={stop}
+          >
+            <p>{words.stopDetail}</p>
+          </ConfirmButton>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Scheduled(props: { path: string; sendAt: string; stop: () => Promise<void> }) {
+  const estimate = useEstimate(props.path, props.sendAt);
+  const { isBusy, problem, run } = useAction();
+  const words = text.announcement;
+  return (
+    <div class="stack">
+      <p class="notice">{words.begins(deadline(props.sendAt))}</p>
+      {estimate.data && <EstimateText of={estimate.data} />}
+      <Failure of={problem ?? estimate.problem} />
+      <div class="row">
+        <button
+          class="button"
+          type="button"
+          aria-disabled={isBusy}
+          onClick={() => void run(props.stop)}
+        >
+          {words.unschedule}
+        </button>
+      </div>
+    </div>
+  );
+}

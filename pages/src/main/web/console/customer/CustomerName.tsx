@@ -1,0 +1,39 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Member } from "../../common/member";
+import { retryWhenLimited } from "../../common/retryWhenLimited";
+import { Away, get, Refused } from "../../common/session";
+import { text } from "../text";
+
+const UNKNOWN = "–";
+
+const names = new Map<string, Promise<string>>();
+
+/** A long list asks for one name after the other, so that it does not use up the member's rate
+ * limit in one burst. */
+let lastRequest: Promise<unknown> = Promise.resolve();
+
+function nameOf(id: string): Promise<string> {
+  const name = names.get(id) ?? lastRequest.then(() => load(id));
+  if (!names.has(id)) lastRequest = name;
+  names.set(id, name);
+  return name;
+}
+
+async function load(id: string): Promise<string> {
+  try {
+    return (await retryWhenLimited(() => get<Member>(`/api/users/${id}`))).name;
+  } catch (error) {
+    if (error instanceof Refused && error.problem.status === 404) return text.hasLeft;
+    if (!(error instanceof Refused || error instanceof Away)) throw error;
+    // The next page that shows this customer asks again.
+    names.delete(id);
+    return UNKNOWN;
+  }
+}
+
+/** The name of a customer in a row of a list. */
+export function CustomerName({ id }: { id: string | undefined }) {
+  const [name, setName] = useState(UNKNOWN);
+  useEffect(() => void (id && nameOf(id).then(setName)), [id]);
+  return <>{name}</>;
+}

@@ -1,0 +1,150 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { Change } from "../../common/Change";
+import { ConfirmButton } from "../../common/ConfirmButton";
+import { Failure } from "../../common/Failure";
+import { date, money, number } from "../../common/format";
+import type { Member } from "../../common/member";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { DeleteButton } from "../DeleteButton";
+import { Fact } from "../Fact";
+import { Section } from "../Section";
+import { has } from "../staff";
+import { text } from "../text";
+import { TextArea } from "../TextArea";
+import { changeMembers, useGroups } from "./groups";
+
+const words = text.customerRecord;
+
+type Props = { of: Member; reload: () => Promise<void> };
+
+/** What the customer has spent, and what the merchant keeps about them. */
+export function CustomerRecord({ of: member, reload }: Props) {
+  const path = `/api/users/${member.id}`;
+  const loaded = useLoaded<Api["CustomerRecord"]>(`${path}/record`);
+  const spending = useLoaded<Api["Spending"]>(`/api/customers/${member.id}/spending`).data;
+  const record = loaded.data;
+  const changed = async () => void (await Promise.all([loaded.reload(), reload()]));
+  const list = text.customerList;
+  const consentAt = member.advertisingConsentAt;
+
+  return (
+    <Section title={words.title} span={4}>
+      <dl class="facts">
+        {spending && <Fact name={list.spent}>{money(spending.spent)}</Fact>}
+        {spending && <Fact name={list.orders}>{number(spending.orders)}</Fact>}
+        {spending?.lastOrderAt && <Fact name={list.lastOrder}>{date(spending.lastOrderAt)}</Fact>}
+        {record?.importedAt && <Fact name={words.imported}>{date(record.importedAt)}</Fact>}
+        <Fact name={list.advertising}>
+          {consentAt ? words.since(date(consentAt)) : words.noConsent}
+        </Fact>
+      </dl>
+      {loaded.isAway && <p role="status">{text.partAway}</p>}
+      {record && (
+        <>
+          {record.groups.length > 0 && (
+            <p class="row">
+              {record.groups.map((name) => (
+                <span class="badge">{name}</span>
+              ))}
+            </p>
+          )}
+          {record.note && <p class="customer-note">{record.note}</p>}
+          <Change
+            title={words.editNote}
+            button={words.saveNote}
+            action={(body) => call("PUT", `${path}/note`, { body }).then(changed)}
+          >
+            <TextArea
+              name="note"
+              label={words.note}
+              hint={words.noteHint}
+              maxLength={2000}
+              defaultValue={record.note}
+            />
+          </Change>
+          {has("ADMIN") && <GroupsOf of={member} reload={changed} />}
+          {record.advertising.length > 0 && (
+            <details>
+              <summary>{words.history}</summary>
+              <ul>
+                {record.advertising.map(({ agreed, decidedAt, source }) => (
+                  <li>
+                    {date(decidedAt)}: {agreed ? words.given : words.withdrawn} (
+                    {words.sources[source]})
+                  </li>
+                ))}
+              </ul>
+            </details>
+          )}
+        </>
+      )}
+      {consentAt && (
+        <div class="row">
+          <ConfirmButton
+            label={words.withdraw}
+            title={words.withdrawTitle(member.name)}
+            keep={text.keep}
+            action={() => call("DELETE", `${path}/advertising-consent`).then(changed)}
+          >
+            <p>{words.withdrawDetail}</p>
+          </ConfirmButton>
+        </div>
+      )}
+    </Section>
+  );
+}
+
+function GroupsOf({ of: member, reload }: Props) {
+  const groups = useGroups().data;
+  if (!groups?.length) return null;
+  const isIn = (id: string) => member.groups?.includes(id) ?? false;
+  const save = async (chosen: Record<string, string>) => {
+    for (const { id } of groups.filter(({ id }) => isIn(id) !== id in chosen)) {
+      await changeMembers(id, isIn(id) ? { remove: [member.id] } : { add: [member.id] });
+    }
+    await reload();
+  };
+  return (
+    <Change title={words.editGroups} button={words.saveGroups} action={save}>
+      {groups.map(({ id, name }) => (
+        <label class="check" key={id}>
+          <input type="checkbox" name={id} defaultChecked={isIn(id)} />
+          <span>{name}</span>
+        </label>
+      ))}
+    </Change>
+  );
+}
+
+/** Explains an imported account that its owner has not claimed, and offers what staff can do. */
+export function Unclaimed({ of: { id, name } }: { of: Member }) {
+  const { isBusy, problem, run } = useAction();
+  const [isSent, setSent] = useState(false);
+  const send = async () => {
+    await call("POST", `/api/users/${id}/claim-links`);
+    setSent(true);
+  };
+  return (
+    <div class="notice stack">
+      <p>{words.unclaimed}</p>
+      <div class="row">
+        <button class="button" type="button" aria-disabled={isBusy} onClick={() => void run(send)}>
+          {words.sendLink}
+        </button>
+        {has("ADMIN") && (
+          <DeleteButton
+            name={name}
+            path={`/api/users/${id}`}
+            detail={words.deleteDetail}
+            list="/console/customers"
+          />
+        )}
+        <p role="status">{isSent && words.linkSent}</p>
+      </div>
+      <Failure of={problem} />
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+import { Change } from "../../common/Change";
+import { ConfirmButton } from "../../common/ConfirmButton";
+import { Field } from "../../common/Field";
+import { number } from "../../common/format";
+import { call } from "../../common/session";
+import { Board, Table } from "../Board";
+import { Section } from "../Section";
+import { text } from "../text";
+import { GROUPS, useGroups } from "./groups";
+
+const words = text.customerGroups;
+
+const Name = ({ value = "" }) => (
+  <Field name="name" label={text.name} defaultValue={value} maxLength={60} required />
+);
+
+/** Creates, renames and deletes the merchant's groups of customers. */
+export function GroupsPage() {
+  const { data: groups, isAway, reload } = useGroups();
+  return (
+    <Board title={text.areas.customerGroups}>
+      <Section title={words.all} span={8}>
+        {!!groups?.length && (
+          <Table label={words.all}>
+            <thead>
+              <tr>
+                <th scope="col">{text.name}</th>
+                {[words.members, words.consenting, text.action].map((title) => (
+                  <th scope="col" class="amount">
+                    {title}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {groups.map(({ id, name, members, consenting }) => (
+                <tr key={id + name}>
+                  <td>
+                    <a href={`/console/customers?group=${id}`}>{name}</a>
+                  </td>
+                  <td class="amount">{number(members)}</td>
+                  <td class="amount">{number(consenting)}</td>
+                  <td class="amount">
+                    <ConfirmButton
+                      label={words.rename}
+                      title={words.renameTitle(name)}
+                      keep={text.keep}
+                      action={(body) => call("PUT", `${GROUPS}/${id}`, { body }).then(reload)}
+                    >
+                      <Name value={name} />
+                    </ConfirmButton>
+                    <ConfirmButton
+                      label={text.undo.delete}
+                      title={text.undo.title(name)}
+                      keep={text.keep}
+                      action={() => call("DELETE", `${GROUPS}/${id}`).then(reload)}
+                    >
+                      <p>{words.deleteDetail}</p>
+                    </ConfirmButton>
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </Table>
+        )}
+        {isAway && <p role="status">{text.partAway}</p>}
+        {groups?.length === 0 && <p class="soft">{words.none}</p>}
+      </Section>
+      <Section title={text.whatYouCanDo} span={4}>
+        <p>{words.detail}</p>
+        <Change
+          title={words.create}
+          button={words.createNow}
+          isCumulative
+          action={(body) => call("POST", GROUPS, { body }).then(reload)}
+        >
+          <Name />
+        </Change>
+      </Section>
+    </Board>
+  );
+}

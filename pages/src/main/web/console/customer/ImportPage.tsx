@@ -1,0 +1,124 @@
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { Field } from "../../common/Field";
+import { number } from "../../common/format";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { Board } from "../Board";
+import { Fact } from "../Fact";
+import { FileFailure } from "../FileFailure";
+import { FileImport, type ChosenFile } from "../FileImport";
+import { Section } from "../Section";
+import { text } from "../text";
+import { useGroups } from "./groups";
+import { ImportRemarks, IMPORTS } from "./ImportRemarks";
+
+type Report = Api["ImportedCustomers"];
+
+/** A dry run with the call that does the same for real, or the result of that call. */
+type Outcome = { report: Report; confirm?: () => Promise<Report> };
+
+const words = text.customerImport;
+
+/** Imports customers from a file, after the merchant has seen what that will do. */
+export function ImportPage() {
+  const [outcome, setOutcome] = useState<Outcome>();
+  const groups = useGroups();
+  const id = useId();
+  const forget = () => setOutcome(undefined);
+
+  const check = async ({ query, body, headers }: ChosenFile, inputs: Record<string, string>) => {
+    const chosen = Object.fromEntries(Object.entries(inputs).filter(([, value]) => value));
+    const path = `${IMPORTS}?${new URLSearchParams({ ...query, ...chosen })}`;
+    const report = await call<Report>("POST", `${path}&dryRun=true`, { body, headers });
+    setOutcome({ report, confirm: () => call("POST", path, { body, headers }) });
+  };
+  return (
+    <Board title={text.areas.customerImport}>
+      <Section title={words.title} span={8}>
+        <p>{words.detail}</p>
+        <FileImport
+          columnsPath={`${IMPORTS}/columns`}
+          label={words.file}
+          hint={words.fileHint}
+          fields={words.fields}
+          button={words.check}
+          action={check}
+          onChange={forget}
+          staysOpen
+        >
+          <Field
+            name="group"
+            label={words.group}
+            hint={words.groupHint}
+            list={`${id}-groups`}
+            maxLength={60}
+            onInput={forget}
+          />
+          <datalist id={`${id}-groups`}>
+            {groups.data?.map(({ name }) => (
+              <option value={name} />
+            ))}
+          </datalist>
+          <div class="field">
+            <label for={id}>{words.language}</label>
+            <select class="input" id={id} name="locale" onChange={forget}>
+              <option value="">{words.shopsLanguage}</option>
+              <option value="ko" lang="ko">
+                한국어
+              </option>
+              <option value="en" lang="en">
+                English
+              </option>
+            </select>
+          </div>
+        </FileImport>
+      </Section>
+      {outcome && (
+        <Result
+          {...outcome}
+          imported={(report) => {
+            setOutcome({ report });
+            void groups.reload();
+          }}
+        />
+      )}
+    </Board>
+  );
+}
+
+function Result({ report, confirm, imported }: Outcome & { imported: (report: Report) => void }) {
+  const { isBusy, problem, run } = useAction();
+  const start = useRef<HTMLDListElement>(null);
+  // The result appears beside or below a long form, where it may be out of sight.
+  useEffect(
+    () => start.current!.closest("section")!.scrollIntoView({ block: "nearest" }),
+    [report],
+  );
+  const count = report.added + report.updated;
+  return (
+    <Section title={confirm ? words.checked : words.result} span={4}>
+      <dl class="facts" ref={start}>
+        {(["added", "updated", "unchanged", "consents"] as const).map((name) => (
+          <Fact name={words[name]}>{number(report[name])}</Fact>
+        ))}
+      </dl>
+      <ImportRemarks of={report} />
+      <p role="status" class={confirm ? "" : "notice success"}>
+        {!confirm ? words.done : isBusy ? words.importing : count === 0 && words.nothingNew}
+      </p>
+      <FileFailure of={problem} />
+      {!confirm && <a href="/console/customers">{words.toList}</a>}
+      {confirm && count > 0 && (
+        <button
+          class="button primary"
+          type="button"
+          aria-disabled={isBusy}
+          onClick={() => void run(() => confirm().then(imported))}
+        >
+          {words.importNow(count)}
+        </button>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,55 @@
+import type { Api } from "../../common/api";
+import { Change } from "../../common/Change";
+import { Field } from "../../common/Field";
+import { day } from "../../common/format";
+import { call } from "../../common/session";
+import { useLoaded } from "../../common/useLoaded";
+import { Section } from "../Section";
+import { has } from "../staff";
+import { text } from "../text";
+
+const words = text.customers.limit;
+
+/** How many bottles the customer can order without paying. The merchant can raise that. */
+export function UnpaidLimit({ of: id }: { of: string }) {
+  const path = `/api/customers/${id}/unpaid-limit`;
+  const { data, reload } = useLoaded<Api["UnpaidLimit"]>(path);
+  if (!data?.shopBottlesMax) return null;
+  const { shopBottlesMax, raised } = data;
+  return (
+    <Section title={words.title} span={4}>
+      <p role="status">
+        {words.applies(Math.max(shopBottlesMax, raised?.bottlesMax ?? 0))}{" "}
+        {raised && words.raisedBy(raised.setBy, day(raised.setAt))}
+      </p>
+      {has("ADMIN") && (
+        <Change
+          title={words.raise}
+          button={words.save}
+          action={async ({ bottlesMax }) => {
+            await call("PUT", path, { body: { bottlesMax: Number(bottlesMax) } });
+            await reload();
+          }}
+        >
+          <Field
+            name="bottlesMax"
+            type="number"
+            label={words.bottles}
+            min={shopBottlesMax + 1}
+            max={100_000}
+            required
+          />
+        </Change>
+      )}
+      {has("ADMIN") && raised && (
+        <Change
+          title={words.reset}
+          button={words.resetNow}
+          action={() => call("DELETE", path).then(reload)}
+        >
+          <p>{words.applies(shopBottlesMax)}</p>
+        </Change>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,40 @@
+import type { ComponentChildren } from "preact";
+import { useId } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { number } from "../../common/format";
+import { call } from "../../common/session";
+import { useLoaded } from "../../common/useLoaded";
+
+export type CustomerGroup = Api["CustomerGroup"];
+
+export const GROUPS = "/api/customer-groups";
+
+export const useGroups = () => useLoaded<CustomerGroup[]>(GROUPS);
+
+export const changeMembers = (groupId: string, change: Api["GroupChange"]) =>
+  call("POST", `${GROUPS}/${groupId}/members`, { body: change });
+
+type Props = {
+  label: string;
+  groups: CustomerGroup[];
+  /** Options that come before the groups. */
+  children?: ComponentChildren;
+};
+
+/** The field `groupId` of a form. */
+export function GroupField({ label, groups, children }: Props) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <select class="input" id={id} name="groupId">
+        {children}
+        {groups.map(({ id, name, members }) => (
+          <option key={id} value={id}>
+            {name} ({number(members)})
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

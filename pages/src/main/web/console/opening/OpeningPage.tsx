@@ -1,0 +1,187 @@
+import { useEffect } from "preact/hooks";
+import type { Api, PageOf, Wine } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { Field, fieldsOf } from "../../common/Field";
+import { language } from "../../common/language";
+import { type Member, remember } from "../../common/member";
+import { Page } from "../../common/Page";
+import { load } from "../../common/router";
+import { call } from "../../common/session";
+import { shop, type Shop } from "../../common/shop";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import paths from "../paths.json";
+import { staff } from "../staff";
+import { text } from "../text";
+import { Step } from "./Step";
+import * as verdictOf from "./verdicts";
+
+const words = text.opening;
+const MAIL = "/api/opening/mail";
+
+/** The steps from an empty shop to its opening. Each step is tested by the service that it is about. */
+export function OpeningPage() {
+  const list = useLoaded<Api["Checklist"]>("/api/opening", () => 3000);
+  const mail = useLoaded<Api["MailTest"]>(MAIL, ({ last }) =>
+    last?.status === "PENDING" || last?.status === "SENDING" ? 1000 : undefined,
+  );
+  const provider = useLoaded<Api["ProviderStatus"]>("/api/opening/payments");
+  const agency = useLoaded<Api["ProviderStatus"]>("/api/opening/identification");
+  const wines = useLoaded<PageOf<Wine>>("/api/products?available=true&size=100");
+  const checklist = list.data;
+  if (!checklist) {
+    return (
+      <main id="main" class="page" aria-busy={!list.problem}>
+        <Failure of={list.problem} />
+      </main>
+    );
+  }
+
+  const { gaps, settings } = checklist;
+  const trialOrder = settings.opening.open ? undefined : checklist.trialOrder;
+  const wine = verdictOf.orderable(wines);
+  const verdicts = {
+    seller: verdictOf.seller(checklist),
+    region: verdictOf.region(checklist),
+    fulfilment: verdictOf.fulfilment(checklist),
+    terms: verdictOf.terms(checklist),
+    mail: verdictOf.mail(mail),
+    payments: verdictOf.payments(provider),
+    ageCheck: verdictOf.ageCheck(checklist, agency),
+    wines: verdictOf.firstWines(wines),
+    trialOrder: verdictOf.trialOrder(checklist),
+  };
+  const step = (name: keyof typeof verdicts) => ({
+    title: words.steps[name],
+    verdict: verdicts[name],
+  });
+  const left = Object.values(verdicts).filter(({ state }) => state !== "done").length;
+
+  return (
+    <Page title={text.areas.opening}>
+      <div class="opening stack">
+        <h1>{text.areas.opening}</h1>
+        <p>{shop.open ? words.isOpen : words.intro}</p>
+        {!shop.open && <AccountLanguage />}
+        <ol>
+          <Step {...step("seller")}>
+            <a href={paths.settings}>{words.editSeller}</a>
+          </Step>
+          <Step {...step("region")}>
+            <a href={paths.settings}>{words.editRegion}</a>
+            <a href={paths.orderSettings}>{words.editVat}</a>
+          </Step>
+          <Step {...step("fulfilment")}>
+            <a href={paths.deliverySettings}>{words.editFulfilment}</a>
+          </Step>
+          <Step {...step("terms")}>
+            <a href={paths.legalSettings}>{words.editTerms}</a>
+          </Step>
+          <Step {...step("mail")}>
+            {mail.data && mail.data.provider !== "NONE" && <TestMailForm onSent={mail.reload} />}
+          </Step>
+          <Step {...step("payments")}>
+            <AskAgain ask={provider.reload} label={words.askProvider} />
+          </Step>
+          <Step {...step("ageCheck")}>
+            <a href={paths.orderSettings}>{words.editAgeCheck}</a>
+            {settings.age.adultCheck !== "OFF" && (
+              <AskAgain ask={agency.reload} label={words.askAgency} />
+            )}
+          </Step>
+          <Step {...step("wines")}>
+            <a href={paths.newWine}>{text.areas.newWine}</a>
+            <a href={paths.stock}>{words.importWines}</a>
+          </Step>
+          <Step {...step("trialOrder")}>
+            {trialOrder?.status === "NOTPAYED" ? (
+              <a href={`/orders/${trialOrder.id}`}>{words.toPayment}</a>
+            ) : (
+              wine &&
+              !settings.opening.open &&
+              !gaps.includes("REGION") &&
+              gaps.includes("TRIAL_ORDER") && <a href={`/products/${wine.id}`}>{words.toWine}</a>
+            )}
+            {trialOrder && <a href={`${paths.orders}/${trialOrder.id}`}>{words.toOrder}</a>}
+          </Step>
+        </ol>
+        {!shop.open && <OpenButton checklist={checklist} left={left} onOpened={list.reload} />}
+      </div>
+    </Page>
+  );
+}
+
+/** The first administrator's account was made on the server, in Korean. While the shop is set up, the
+ * account takes the language of the console, so that mails and later logins use it, too. */
+function AccountLanguage() {
+  const { problem, run } = useAction();
+  const adopt = async () => {
+    const member = await call<Member>("PATCH", "/api/users/me", { body: { locale: language } });
+    remember(member);
+    staff.set(member);
+  };
+  useEffect(() => void (staff.get()?.locale !== language && run(adopt)), []);
+  return <Failure of={problem} />;
+}
+
+function TestMailForm({ onSent }: { onSent: () => Promise<void> }) {
+  const { isBusy, problem, run } = useAction();
+  const submit = (event: SubmitEvent) => {
+    const body = { address: fieldsOf(event)["address"], language: language.toUpperCase() };
+    void run(() => call("POST", MAIL, { body }).then(onSent));
+  };
+  return (
+    <form class="row" onSubmit={submit}>
+      <Field
+        name="address"
+        type="email"
+        label={words.testAddress}
+        defaultValue={staff.get()?.email}
+        required
+      />
+      <button class="button" aria-disabled={isBusy}>
+        {words.sendMail}
+      </button>
+      <Failure of={problem} />
+    </form>
+  );
+}
+
+function AskAgain({ ask, label }: { ask: () => Promise<void>; label: string }) {
+  const { isBusy, run } = useAction();
+  return (
+    <button class="button" type="button" aria-disabled={isBusy} onClick={() => void run(ask)}>
+      {label}
+    </button>
+  );
+}
+
+type OpenProps = { checklist: Api["Checklist"]; left: number; onOpened: () => Promise<void> };
+
+/** The gateway learns of the opening a moment after order-service. The console is loaded again
+ * then, because its document says whether the shop is open. */
+function OpenButton({ checklist: { settings }, left, onOpened }: OpenProps) {
+  const { isBusy, problem, run } = useAction();
+  const isOpened = settings.opening.open;
+  const served = useLoaded<Shop>(isOpened ? "/api/shop" : undefined, () => 500).data;
+  useEffect(() => void (served?.open && load(paths.overview)), [served?.open]);
+  const body = { basedOn: settings.version, value: { open: true } };
+  const open = () => call("PUT", "/api/settings/opening", { body }).then(onOpened);
+  return (
+    <>
+      <p role="status">{left > 0 ? words.stepsLeft(left) : words.ready}</p>
+      <Failure of={problem} />
+      <div class="row">
+        <button
+          class="button primary large"
+          type="button"
+          disabled={left > 0}
+          aria-disabled={isBusy || isOpened}
+          onClick={() => void run(open)}
+        >
+          {words.open}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,45 @@
+import type { ComponentChildren } from "preact";
+import { text } from "../text";
+
+/** What the test of a step has found. */
+export type Verdict = {
+  state: "done" | "toDo" | "checking";
+  finding: string;
+  /** Something that does not keep the shop from opening, but that the merchant should know. */
+  warning?: string | false | undefined;
+};
+
+export const done = (finding: string, warning?: Verdict["warning"]): Verdict => ({
+  state: "done",
+  finding,
+  warning,
+});
+
+export const toDo = (finding: string, warning?: Verdict["warning"]): Verdict => ({
+  state: "toDo",
+  finding,
+  warning,
+});
+
+/** The verdict while an answer is outstanding. `useLoaded` asks again until the service answers. */
+export const checking = ({ isAway }: { isAway: boolean }): Verdict => ({
+  state: "checking",
+  finding: isAway ? text.away : "",
+});
+
+const BADGES = { done: "badge success", toDo: "badge warning", checking: "badge" };
+
+type Props = { title: string; verdict: Verdict; children: ComponentChildren };
+
+/** One step of the checklist. Its children are the links and buttons that mend or test it. */
+export const Step = ({ title, verdict: { state, finding, warning }, children }: Props) => (
+  <li>
+    <div class="row">
+      <h2>{title}</h2>
+      <span class={BADGES[state]}>{text.opening.states[state]}</span>
+    </div>
+    <p role="status">{finding}</p>
+    {warning && <p class="notice warning">{warning}</p>}
+    <div class="row">{children}</div>
+  </li>
+);

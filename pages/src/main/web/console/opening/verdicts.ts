@@ -1,0 +1,120 @@
+import type { Api, PageOf, Wine } from "../../common/api";
+import { language } from "../../common/language";
+import type { Loaded } from "../../common/useLoaded";
+import { titleOf } from "../../common/wineTexts";
+import { text } from "../text";
+import { checking, done, toDo, type Verdict } from "./Step";
+
+type Checklist = Api["Checklist"];
+type ProviderStatus = Api["ProviderStatus"];
+
+const words = text.opening;
+const COUNTRIES = new Intl.DisplayNames(language, { type: "region" });
+
+export function seller({ gaps, missingParticulars, settings }: Checklist) {
+  const names: Record<string, string> = words.particulars;
+  if (gaps.includes("SELLER")) {
+    const missing = missingParticulars.map((it) => names[it] ?? it).join(", ");
+    return toDo(words.sellerLacks(missing), gaps.includes("REGION") && words.countryFirst);
+  }
+  return gaps.includes("SHOP_NAME")
+    ? toDo(words.noShopName)
+    : done(words.sellerIs(settings.merchant.name ?? "", settings.look.name));
+}
+
+export function region({ gaps, settings: { region, vat } }: Checklist) {
+  const chosen = `${COUNTRIES.of(region.country)}, ${region.currency}, ${region.zone}`;
+  return gaps.includes("REGION")
+    ? toDo(words.confirmRegion(chosen))
+    : done(chosen, !vat.percent && words.noVat);
+}
+
+export function fulfilment({ gaps, settings: { delivery, pickup } }: Checklist) {
+  if (gaps.includes("FULFILMENT")) return toDo(words.chooseFulfilment);
+  const ways = [
+    delivery.offered && words.delivers,
+    pickup.offered && words.stores(pickup.stores.length),
+  ];
+  return done(ways.filter(Boolean).join(" "), delivery.offered && words.deliveryInKorea);
+}
+
+export function terms({ gaps }: Checklist) {
+  const lacks = [
+    gaps.includes("TERMS") && words.noTerms,
+    gaps.includes("PRIVACY") && words.noPrivacy,
+  ].filter(Boolean);
+  return lacks.length > 0 ? toDo(lacks.join(" ")) : done(words.textsPublished);
+}
+
+export function mail(test: Loaded<Api["MailTest"]>): Verdict {
+  if (!test.data) return checking(test);
+  const { provider, last, bounced } = test.data;
+  if (provider === "NONE") return toDo(words.noMailProvider);
+  if (!last) return toDo(words.sendTestMail);
+  if (bounced) return toDo(words.mailBounced(last.recipient ?? ""));
+  if (last.status === "SENT") {
+    return done(words.mailSent(last.recipient ?? ""), provider === "SIMULATOR" && words.simulated);
+  }
+  const mend = provider === "SMTP" ? words.mendSmtp : words.mendSes;
+  return last.lastError
+    ? toDo(`${words.mailFailed(last.lastError)} ${mend}`)
+    : { state: "checking", finding: words.mailOnItsWay };
+}
+
+export const payments = (status: Loaded<ProviderStatus>) =>
+  ofProvider(status, words.noPaymentProvider, "WINEMALL_PAYMENTS_");
+
+export function ageCheck({ gaps, settings }: Checklist, agency: Loaded<ProviderStatus>) {
+  if (settings.age.adultCheck !== "OFF") {
+    return ofProvider(agency, words.noAgency, "WINEMALL_IDENTIFICATION_");
+  }
+  return gaps.includes("AGE_CHECK")
+    ? toDo(words.chooseAgeCheck)
+    : done(words.ageCheckOff, words.ageCheckInKorea);
+}
+
+/** @param prefix of the environment variables that have the keys, up to the provider's name */
+function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: string): Verdict {
+  if (!status.data) return checking(status);
+  const { provider, state, detail = "" } = status.data;
+  const names: Record<string, string> = words.providers;
+  const name = names[provider] ?? provider;
+  switch (state) {
+    case "WORKS":
+      return done(words.providerWorks(name), provider === "SIMULATOR" && words.simulated);
+    case "NOT_SET_UP":
+      return toDo(notSetUp);
+    case "KEY_REFUSED":
+      return toDo(words.keyRefused(name, detail, `${prefix}${provider}_…`));
+    case "NO_ANSWER":
+      return toDo(words.noAnswer(name, detail));
+  }
+}
+
+/** A wine that a customer could order now. */
+export const orderable = (wines: Loaded<PageOf<Wine>>) =>
+  wines.data?.content.find(({ forSale, available }) => forSale !== false && available > 0);
+
+export function firstWines(wines: Loaded<PageOf<Wine>>) {
+  if (!wines.data) return checking(wines);
+  const wine = orderable(wines);
+  return wine ? done(words.wineFound(titleOf(wine))) : toDo(words.noWine);
+}
+
+export function trialOrder({ gaps, settings, trialOrder: order }: Checklist) {
+  // In an open shop the newest order is a customer's, so the merchant is not told to cancel it.
+  if (settings.opening.open) return done(words.noTrialOrderNeeded);
+  if (!order) return toDo(gaps.includes("REGION") ? words.regionFirst : words.placeTrialOrder);
+  if (!gaps.includes("TRIAL_ORDER")) {
+    return done(words.trialOrderPaid, order.status === "PREPARING" && words.cancelTrialOrder);
+  }
+  switch (order.status) {
+    case "PENDING":
+    case "PAYING":
+      return { state: "checking", finding: words.trialOrderUnderWay } satisfies Verdict;
+    case "NOTPAYED":
+      return toDo(order.paymentFailed ? words.trialPaymentFailed : words.payTrialOrder);
+    default:
+      return toDo(words.trialOrderAgain(text.orderStates[order.status]));
+  }
+}

@@ -1,0 +1,91 @@
+import type { Order, Refund } from "../../common/api";
+import { deadline, money, number } from "../../common/format";
+import { Table } from "../Board";
+import { Section } from "../Section";
+import { text } from "../text";
+import { useTitles } from "./lineTitles";
+import { shortId } from "./OrdersPage";
+
+const ENDED: Order["status"][] = ["STOCK_OUT", "TIMEOUT", "CANCELLED"];
+const UNPAID: Order["status"][] = ["PENDING", "RESERVED", "NOTPAYED", "PAYING"];
+
+/** A line has no price until its stock is reserved. */
+const priced = (amount: number) => (amount > 0 ? money(amount) : "–");
+
+/** The lines of an order with their prices, the total, and what has become of the money. */
+export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
+  const titleOf = useTitles(order.lines);
+  const refunded = refunds.reduce((sum, { amount }) => sum + amount, 0);
+  // A refund lowers the total of an order that goes on. An order that has ended keeps its total.
+  const isReduced = refunded > 0 && !ENDED.includes(order.status);
+  return (
+    <Section title={text.bill} span={7} aside={<Payment of={order} />}>
+      {order.lines.length > 0 && (
+        <Table label={text.bill}>
+          <thead>
+            <tr>
+              <th scope="col">{text.wine}</th>
+              {[text.lineQuantity, text.unitPrice, text.lineAmount].map((title) => (
+                <th scope="col" class="amount">
+                  {title}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {order.lines.map((line) => (
+              <tr key={line.productId}>
+                <td>{titleOf(line) || shortId(line.productId)}</td>
+                <td class="amount">{number(line.quantity)}</td>
+                <td class="amount">{priced(line.unitPrice)}</td>
+                <td class="amount">{priced(line.amount)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      )}
+      <dl class="sum bill">
+        {(order.discount > 0 || order.couponCode) && (
+          <div>
+            <dt>
+              {order.couponCode ? text.coupon : text.orderDiscount}{" "}
+              {order.couponCode && <code>{order.couponCode}</code>}
+              {order.couponLapsed && <div class="soft">{text.couponLapsed}</div>}
+            </dt>
+            <dd>{order.discount > 0 ? `−${money(order.discount)}` : "–"}</dd>
+          </div>
+        )}
+        {!!order.deliveryCost && (
+          <div>
+            <dt>{text.delivery}</dt>
+            <dd>{money(order.deliveryCost)}</dd>
+          </div>
+        )}
+        <div class="total">
+          <dt>{isReduced ? text.totalAfterRefunds : text.total}</dt>
+          <dd>{money(order.total)}</dd>
+        </div>
+        {refunded > 0 && (
+          <div class="soft">
+            <dt>{text.refundsInAll}</dt>
+            <dd>{money(refunded)}</dd>
+          </div>
+        )}
+      </dl>
+    </Section>
+  );
+}
+
+/** Whether an order that goes on is paid. For an order that has ended, the refunds tell that. */
+function Payment({ of: { status, paymentDueAt, hold } }: { of: Order }) {
+  if (ENDED.includes(status)) return null;
+  if (hold && hold !== "REVIEW") return null;
+  if (!UNPAID.includes(status)) return <span class="badge success">{text.isPaid}</span>;
+  return (
+    <span class="badge warning">
+      {status === "NOTPAYED" && paymentDueAt
+        ? text.paymentDue(deadline(paymentDueAt))
+        : text.isUnpaid}
+    </span>
+  );
+}

@@ -1,0 +1,118 @@
+import { useState } from "preact/hooks";
+import type { Order, PageOf } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { Parcels } from "../../common/Parcels";
+import { retryWhenLimited } from "../../common/retryWhenLimited";
+import { useQuery } from "../../common/router";
+import { SearchForm } from "../../common/SearchForm";
+import { call, Refused, type Problem } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { Board } from "../Board";
+import { Rows } from "../Rows";
+import { Since } from "../Since";
+import { text } from "../text";
+import { Destination } from "./Destination";
+import { OrderLink, shortId } from "./OrdersPage";
+import { useOrderSearch } from "./useOrderSearch";
+
+const PACE = 5_000;
+
+/** The shipped orders, oldest first. Staff tick those that have arrived and record them together. */
+export function DeliveriesPage() {
+  const search = useOrderSearch([], { scope: "all", status: "SHIPPING", refunded: "false" });
+  const [query] = useQuery();
+  const path = `/api/orders?${search}&size=50`;
+  const list = useLoaded<PageOf<Order>>(`${path}&page=${query.get("page") ?? 0}`, () => PACE);
+  const [ticked, setTicked] = useState<string[]>([]);
+  const [delivered, setDelivered] = useState<string[]>([]);
+  const [refusals, setRefusals] = useState<Record<string, Problem>>({});
+  const [done, setDone] = useState("");
+  const { isBusy, problem, run } = useAction();
+  const open = (list.data?.content ?? [])
+    .map(({ id }) => id)
+    .filter((id) => !delivered.includes(id));
+  // An order that a later search hides is not recorded, although it is still ticked.
+  const chosen = open.filter((id) => ticked.includes(id));
+  const isAllChosen = open.length > 0 && chosen.length === open.length;
+
+  /** A refused order shows the reason in its row, and does not stop the others. */
+  const record = async (id: string) => {
+    try {
+      await retryWhenLimited(() => call("POST", `/api/orders/${id}/delivery`));
+      setDelivered((before) => [...before, id]);
+      return true;
+    } catch (error) {
+      if (!(error instanceof Refused) || error.problem.status !== 409) throw error;
+      setRefusals((before) => ({ ...before, [id]: error.problem }));
+      return false;
+    }
+  };
+  const recordChosen = async () => {
+    setDone("");
+    setRefusals({});
+    let count = 0;
+    for (const id of chosen) if (await record(id)) count++;
+    setTicked([]);
+    setDone(text.deliveriesRecorded(count));
+  };
+  const choice = ({ id }: Order) =>
+    delivered.includes(id) ? (
+      <span class="badge success">{text.orderStates.DELIVERED}</span>
+    ) : (
+      <>
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={chosen.includes(id)}
+            disabled={!open.includes(id)}
+            onChange={({ currentTarget }) =>
+              setTicked(currentTarget.checked ? [...ticked, id] : ticked.filter((it) => it !== id))
+            }
+          />
+          <span class="visually-hidden">{text.hasArrived(shortId(id))}</span>
+        </label>
+        <Failure of={refusals[id]} />
+      </>
+    );
+  return (
+    <Board title={text.areas.deliveries}>
+      <SearchForm label={text.find} hint={text.findParcel} />
+      <div class="row">
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={isAllChosen}
+            onChange={() => setTicked(isAllChosen ? [] : open)}
+          />
+          <span>{text.selectPage}</span>
+        </label>
+        <button
+          class="button primary"
+          type="button"
+          aria-disabled={isBusy || chosen.length === 0}
+          onClick={() => void (chosen.length > 0 && run(recordChosen))}
+        >
+          {text.recordDeliveries(chosen.length)}
+        </button>
+        <span role="status">{done}</span>
+        <Failure of={problem} />
+      </div>
+      <Rows<Order>
+        title={text.inTransit}
+        path={path}
+        loaded={list}
+        idOf={({ id }) => id}
+        columns={[
+          { title: text.arrived, cell: choice },
+          { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
+          { title: text.goesTo, cell: (order) => <Destination order={order} /> },
+          { title: text.parcels, cell: ({ shipment }) => shipment && <Parcels of={shipment} /> },
+          { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
+        ]}
+        none={text.noneInTransit}
+        isPaged
+      />
+    </Board>
+  );
+}

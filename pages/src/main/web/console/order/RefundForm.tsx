@@ -1,0 +1,128 @@
+import { useState } from "preact/hooks";
+import type { Order, Refund, Withdrawal } from "../../common/api";
+import { Change } from "../../common/Change";
+import { Failure } from "../../common/Failure";
+import { money } from "../../common/format";
+import { postOnce } from "../../common/postOnce";
+import { useQuote } from "../../common/useQuote";
+import { CustomerMessage, Reason } from "../Board";
+import { amountOf, MoneyField } from "../MoneyField";
+import { text } from "../text";
+import { useTitles } from "./lineTitles";
+import { RestockChoice } from "./RestockChoice";
+import { useUnitFields } from "./useUnitFields";
+
+type Props = { order: Order; withdrawals: Withdrawal[]; reload: () => Promise<void> };
+
+const DELIVERY = "delivery";
+
+/** Refunds all bottles, some of them, or a part of the price. */
+export function RefundForm({ order, withdrawals, reload }: Props) {
+  const { fields, lines, isAll, chooseAll, clear } = useUnitFields(order, text.bottlesOf);
+  const [typed, setTyped] = useState("");
+  const [areOthers, setOthers] = useState(false);
+  const [done, setDone] = useState("");
+  // Counts the refunds. The text fields use the count as their key, which empties them after each
+  // refund.
+  const [made, setMade] = useState(0);
+
+  const isAnnounced = withdrawals.some(
+    ({ status, productId }) =>
+      status === "REQUESTED" && lines.some((it) => it.productId === productId),
+  );
+  const units =
+    lines.length > 0
+      ? { lines, ...(isAnnounced && areOthers && { besideWithdrawals: true }) }
+      : undefined;
+  const { quote, problem } = useQuote(order, units);
+  const isEnd = isAll && ["PREPARING", "READY"].includes(order.status);
+  const otherAmount = typed && !isEnd ? amountOf(typed) : undefined;
+  const amount = otherAmount ?? quote?.refund;
+  const repriced =
+    quote && otherAmount === undefined ? quote.discountLost + quote.deliveryCostAdded : 0;
+
+  const refund = async ({ reason, message, restock, amountFor }: Record<string, string>) => {
+    const { amount: sum, state } = await postOnce<Refund>(`/api/orders/${order.id}/refunds`, {
+      ...units,
+      amount: otherAmount,
+      ...(amountFor &&
+        (amountFor === DELIVERY ? { forDelivery: true } : { forProductId: amountFor })),
+      reason,
+      ...(message && { message }),
+      restock: restock === "true",
+    });
+    setDone(`${money(sum)}: ${text.refundStates[state]}`);
+    clear();
+    setTyped("");
+    setOthers(false);
+    setMade(made + 1);
+    await reload();
+  };
+  return (
+    <Change
+      title={text.refund}
+      button={amount === undefined ? text.makeRefund : text.refundNow(money(amount))}
+      done={done}
+      isDangerous
+      action={refund}
+    >
+      {fields}
+      <button class="link" type="button" onClick={chooseAll}>
+        {text.allBottles}
+      </button>
+      {isAnnounced && (
+        <>
+          <p class="notice warning">{text.settlesReturn}</p>
+          <label class="check">
+            <input
+              type="checkbox"
+              checked={areOthers}
+              onChange={({ currentTarget }) => setOthers(currentTarget.checked)}
+            />
+            <span>{text.besideReturn}</span>
+          </label>
+        </>
+      )}
+      {units && <RestockChoice />}
+      {!isEnd && (
+        <MoneyField
+          label={text.otherAmount}
+          hint={text.otherAmountHint}
+          min={1}
+          max={order.total}
+          value={typed}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          required={!units}
+        />
+      )}
+      {otherAmount !== undefined && !units && <AmountFor order={order} />}
+      <Reason key={`reason ${made}`} />
+      <CustomerMessage key={`message ${made}`} />
+      <Failure of={problem} />
+      {amount !== undefined && (
+        <ul class="preview">
+          <li>{text.customerGets(money(amount))}</li>
+          {repriced > 0 && <li>{text.repriced(money(repriced))}</li>}
+          {isEnd && <li>{text.orderEnds}</li>}
+        </ul>
+      )}
+    </Change>
+  );
+}
+
+/** Chooses the price that an amount lowers. A later return is refunded at the lowered price. */
+function AmountFor({ order }: { order: Order }) {
+  const titleOf = useTitles(order.lines);
+  return (
+    <div class="field">
+      <label for="amountFor">{text.amountFor}</label>
+      <select class="input" id="amountFor" name="amountFor">
+        <option value="">{text.wholeOrder}</option>
+        {order.lines.map((line) => (
+          <option value={line.productId}>{titleOf(line)}</option>
+        ))}
+        {!!order.deliveryCost && <option value={DELIVERY}>{text.delivery}</option>}
+      </select>
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+import type { Order } from "../../common/api";
+import { Change } from "../../common/Change";
+import { postOnce } from "../../common/postOnce";
+import { Section } from "../Section";
+import { Since } from "../Since";
+import { text } from "../text";
+import { OrderLink, winesOf } from "./OrdersPage";
+import { OrderState } from "./OrderState";
+import { useUnitFields } from "./useUnitFields";
+
+/** Lists the orders that replace bottles of an order. */
+export function Replacements({ orders }: { orders: Order[] }) {
+  if (orders.length === 0) return null;
+  return (
+    <Section title={text.replacements}>
+      <table class="table">
+        <tbody>
+          {orders.map((it) => (
+            <tr key={it.id}>
+              <td>
+                <OrderLink id={it.id} />
+              </td>
+              <td>{winesOf(it)}</td>
+              <td>
+                <OrderState of={it} />
+              </td>
+              <td class="amount">
+                <Since at={it.placedAt} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  );
+}
+
+/** Sends bottles of an order again, at no charge. */
+export function ReplacementForm({ order, reload }: { order: Order; reload: () => Promise<void> }) {
+  const { fields, lines, clear } = useUnitFields(order, text.toReplace);
+  const replace = async () => {
+    await postOnce(`/api/orders/${order.id}/replacements`, { lines });
+    clear();
+    await reload();
+  };
+  return (
+    <Change title={text.replace} button={text.replaceNow} done={text.replaced} action={replace}>
+      <p>{text.replaceDetail}</p>
+      {fields}
+    </Change>
+  );
+}

@@ -1,0 +1,122 @@
+import type { Withdrawal } from "../../common/api";
+import { ConfirmButton } from "../../common/ConfirmButton";
+import { Field } from "../../common/Field";
+import { money } from "../../common/format";
+import { call } from "../../common/session";
+import { CustomerMessage } from "../Board";
+import { amountOf, MoneyField } from "../MoneyField";
+import { Section } from "../Section";
+import { Since } from "../Since";
+import { may } from "../staff";
+import { text } from "../text";
+import { lineTitleOf } from "./lineTitles";
+import { winesOf } from "./OrdersPage";
+import { RefuseReturn } from "./RefuseReturn";
+import { RestockChoice } from "./RestockChoice";
+
+/** Lists the returns of an order, so that staff see them before they refund anything. */
+export function Returns({
+  withdrawals,
+  reload,
+}: {
+  withdrawals: Withdrawal[];
+  reload: () => Promise<void>;
+}) {
+  if (withdrawals.length === 0) return null;
+  return (
+    <Section title={text.areas.returns}>
+      <table class="table">
+        <tbody>
+          {withdrawals.map((it) => (
+            <tr key={it.id}>
+              <td>{winesOf({ lines: [it] })}</td>
+              <td>
+                <ReturnState of={it} />
+              </td>
+              <td>{may("returns") && <ReturnActions of={it} done={reload} />}</td>
+              <td class="amount">
+                <Since at={it.requestedAt} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  );
+}
+
+const isAwaited = (it: Withdrawal) => it.status === "REQUESTED" || it.refundedInAdvance;
+
+export const ReturnState = ({ of: it }: { of: Withdrawal }) => (
+  <>
+    <span class={`badge ${isAwaited(it) ? "warning" : "ended"}`}>
+      {it.refundedInAdvance ? text.refundedInAdvance : text.returnStates[it.status]}
+    </span>
+    {it.deduction > 0 && <div class="soft">{text.deducted(money(it.deduction))}</div>}
+  </>
+);
+
+type Props = { of: Withdrawal; done: (received: Withdrawal) => unknown };
+
+export const ReturnActions = (props: Props) =>
+  isAwaited(props.of) ? (
+    <div class="row">
+      <ReceiptButton {...props} />
+      {props.of.refundedInAdvance ? <StopWaiting {...props} /> : <RefuseReturn {...props} />}
+    </div>
+  ) : null;
+
+/** Takes bottles that were refunded in advance off the list, because they will not come back. */
+function StopWaiting({ of: it, done }: Props) {
+  const stop = async () => {
+    await call("DELETE", `/api/withdrawals/${it.id}`);
+    await done({ ...it, refundedInAdvance: false });
+  };
+  return (
+    <ConfirmButton label={text.stopWaiting} title={text.stopWaiting} keep={text.keep} action={stop}>
+      <p>{text.stopWaitingDetail}</p>
+    </ConfirmButton>
+  );
+}
+
+/** Records that all or some of the announced bottles have come back. */
+function ReceiptButton({ of: it, done }: Props) {
+  const receive = async ({ restock, quantity, deduction, message }: Record<string, string>) => {
+    const body = {
+      restock: restock === "true",
+      ...(quantity && { quantity: Number(quantity) }),
+      ...(deduction && { deduction: amountOf(deduction) }),
+      ...(message && { message }),
+    };
+    await done(await call<Withdrawal>("POST", `/api/withdrawals/${it.id}/receipt`, { body }));
+  };
+  return (
+    <ConfirmButton
+      label={text.takeBack}
+      title={text.takeBackTitle(it.quantity, lineTitleOf(it))}
+      keep={text.keep}
+      action={receive}
+    >
+      <p>{it.refundedInAdvance ? text.notRefundedAgain : text.takeBackDetail}</p>
+      {it.quantity > 1 && (
+        <Field
+          name="quantity"
+          type="number"
+          label={text.receivedUnits}
+          hint={text.receivedUnitsHint}
+          min={1}
+          max={it.quantity}
+          defaultValue={String(it.quantity)}
+          required
+        />
+      )}
+      <RestockChoice />
+      {!it.refundedInAdvance && (
+        <>
+          <MoneyField name="deduction" label={text.deduction} hint={text.deductionHint} />
+          <CustomerMessage />
+        </>
+      )}
+    </ConfirmButton>
+  );
+}

@@ -1,0 +1,45 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Wine } from "../../common/api";
+import { retryWhenLimited } from "../../common/retryWhenLimited";
+import { Away, get, Refused } from "../../common/session";
+import { orderedTitleOf, titleOf } from "../../common/wineTexts";
+
+type Line = { productId: string; name?: string; nameKo?: string };
+
+/** The requests for the wines of lines, so that a list asks for each wine once. */
+const requests = new Map<string, Promise<void>>();
+const titles = new Map<string, string>();
+
+/**
+ * The title of a line's wine. A line without a Korean title is named from the catalogue, once that
+ * is loaded: either its order never had its bottles, or an earlier version stored it without the
+ * producer.
+ */
+export const lineTitleOf = (line: Line) =>
+  (line.nameKo ? undefined : titles.get(line.productId)) ?? orderedTitleOf(line);
+
+/** Loads the wines that `lineTitleOf` needs for these lines. */
+export async function loadTitles(lines: Line[]) {
+  for (const { productId } of lines.filter(({ nameKo }) => !nameKo)) {
+    if (!requests.has(productId)) requests.set(productId, load(productId));
+    await requests.get(productId);
+  }
+}
+
+async function load(id: string) {
+  try {
+    titles.set(id, titleOf(await retryWhenLimited(() => get<Wine>(`/api/products/${id}`))));
+  } catch (error) {
+    // The line keeps its stored name. After an outage, the next page asks again.
+    if (error instanceof Away) requests.delete(id);
+    else if (!(error instanceof Refused)) throw error;
+  }
+}
+
+/** Renders the component again when the titles of these lines are loaded. */
+export function useTitles(lines: Line[]) {
+  const wanted = lines.flatMap(({ productId, nameKo }) => (nameKo ? [] : productId)).join();
+  const [, setLoaded] = useState("");
+  useEffect(() => void loadTitles(lines).then(() => setLoaded(wanted)), [wanted]);
+  return lineTitleOf;
+}

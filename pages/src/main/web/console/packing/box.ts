@@ -1,0 +1,28 @@
+import type { Api, Order } from "../../common/api";
+import { get } from "../../common/session";
+import { retryWhenLimited } from "../../common/retryWhenLimited";
+
+/** The other orders in an order's box. */
+export type Box = Api["Box"];
+
+export const ALONE: Box = { together: [], apart: [] };
+
+export const boxPathOf = (order: Order | undefined) =>
+  order?.boxId && `/api/orders/${order.id}/box`;
+
+export async function loadBox(order: Order): Promise<Box> {
+  const path = boxPathOf(order);
+  return path ? retryWhenLimited(() => get<Box>(path)) : ALONE;
+}
+
+/** The order with all that goes into its box. It counts as packed only if all of the box is. */
+export function withBox(order: Order, { together }: Box): Order {
+  const lines = new Map<string, Order["lines"][number]>();
+  for (const line of [order, ...together].flatMap((it) => it.lines)) {
+    const before = lines.get(line.productId)?.quantity ?? 0;
+    lines.set(line.productId, { ...line, quantity: before + line.quantity });
+  }
+  const whole = { ...order, lines: [...lines.values()] };
+  if (together.some(({ packedAt }) => !packedAt)) delete whole.packedAt;
+  return whole;
+}

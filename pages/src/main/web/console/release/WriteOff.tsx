@@ -1,0 +1,23 @@
+import { Change } from "../../common/Change";
+import { Field } from "../../common/Field";
+import { postOnce } from "../../common/postOnce";
+import { text } from "../text";
+
+/** Takes broken bottles out of a release or an allocation, and out of the stock. */
+export const WriteOff = ({ of, reload }: { of: string; reload: () => Promise<unknown> }) => (
+  <Change
+    title={text.writeOff.title}
+    button={text.writeOff.button}
+    done={text.writeOff.done}
+    isDangerous
+    isCumulative
+    action={async ({ broken, reason }) => {
+      await postOnce(`/api/events/${of}/write-offs`, { quantity: Number(broken), reason });
+      await reload();
+    }}
+  >
+    <p class="soft">{text.writeOff.detail}</p>
+    <Field name="broken" type="number" min={1} label={text.writeOff.howMany} required />
+    <Field name="reason" label={text.writeOff.why} maxLength={500} required />
+  </Change>
+);

@@ -1,0 +1,53 @@
+import { now } from "../../common/clock";
+import { Field, fieldsOf } from "../../common/Field";
+import { minuteOf } from "../../common/format";
+import { text } from "../text";
+
+/** The first and the last day, as in 2026-03-01. */
+export type Days = { from: string; until: string };
+
+/** Returns a day counted from today in the shop's zone, as `Date.UTC` counts months and days. */
+function dayOf(choose: (year: number, month: number, day: number) => [number, number, number]) {
+  const today = new Date(minuteOf(new Date(now()).toISOString()).slice(0, 10));
+  const chosen = choose(today.getUTCFullYear(), today.getUTCMonth(), today.getUTCDate());
+  return new Date(Date.UTC(...chosen)).toISOString().slice(0, 10);
+}
+
+const today = () => dayOf((year, month, day) => [year, month, day]);
+
+export const last30Days = (): Days => ({
+  from: dayOf((year, month, day) => [year, month, day - 29]),
+  until: today(),
+});
+
+const usualPeriods = (): [string, Days][] => [
+  [text.report.thisMonth, { from: dayOf((year, month) => [year, month, 1]), until: today() }],
+  [
+    text.report.lastMonth,
+    {
+      from: dayOf((year, month) => [year, month - 1, 1]),
+      until: dayOf((year, month) => [year, month, 0]),
+    },
+  ],
+  [text.report.thisYear, { from: dayOf((year) => [year, 0, 1]), until: today() }],
+];
+
+/** Chooses the days of a report. */
+export function Period({ days, onChoose }: { days: Days; onChoose: (days: Days) => void }) {
+  return (
+    <form
+      class="row period"
+      key={days.from + days.until}
+      onSubmit={(event) => onChoose(fieldsOf(event) as Days)}
+    >
+      <Field type="date" name="from" label={text.firstDay} defaultValue={days.from} required />
+      <Field type="date" name="until" label={text.lastDay} defaultValue={days.until} required />
+      <button class="button primary">{text.report.show}</button>
+      {usualPeriods().map(([label, period]) => (
+        <button class="button" type="button" onClick={() => onChoose(period)}>
+          {label}
+        </button>
+      ))}
+    </form>
+  );
+}

@@ -1,0 +1,76 @@
+import { countryName } from "../../common/address";
+import type { Api } from "../../common/api";
+import { duration, money, secondsOf } from "../../common/format";
+import { text } from "../text";
+import type { SectionName, SettingsChange } from "./values";
+
+const words = text.settings;
+
+export function labelOf(section: SectionName, field: string) {
+  const labels: Record<string, string> = words.fields[section];
+  return labels[field] ?? field;
+}
+
+/** The fields that a change has changed, each with its value before and after. */
+export function Differences({ of: { section, before = {}, after } }: { of: SettingsChange }) {
+  const changed = Object.keys({ ...words.fields[section], ...before, ...after }).filter(
+    (field) => JSON.stringify(before[field]) !== JSON.stringify(after[field]),
+  );
+  if (changed.length === 0) return <p class="soft">{words.confirmed}</p>;
+  return (
+    <ul class="differences">
+      {changed.map((field) => (
+        <li>
+          <b>{labelOf(section, field)}</b>: <Value {...{ section, field }} of={before[field]} /> →{" "}
+          <Value {...{ section, field }} of={after[field]} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Value({ section, field, of }: { section: SectionName; field: string; of: unknown }) {
+  if (typeof of === "string" && field === "version")
+    return (
+      <a href={`/${section.toLowerCase()}?${new URLSearchParams({ version: of })}`} target="_blank">
+        {of}
+      </a>
+    );
+  if (typeof of === "string" && ["logo", "picture"].includes(field))
+    return (
+      <img class="shop-picture" src={`/api/shop/pictures/${of}`} alt={labelOf(section, field)} />
+    );
+  return <>{inWords(field, of)}</>;
+}
+
+const both = ({ ko, en }: Api["Translations"]) => (ko === en ? en : `${ko} / ${en}`);
+
+const storeInWords = ({ name, address, hours, licence, closed }: Api["PickupStore"]) =>
+  `${both(name)} (${[both(address), both(hours), licence, closed && words.closed].filter(Boolean).join("; ")})`;
+
+function inWords(field: string, value: unknown): string {
+  if (value === undefined) return words.none;
+  if (typeof value === "boolean") return value ? words.yes : words.no;
+  switch (field) {
+    case "cost":
+    case "freeFrom":
+      return money(value as number);
+    case "paymentWindow":
+    case "reservationWindow":
+    case "pause":
+    case "collectWithin":
+      return duration(secondsOf(value as string));
+    case "country":
+      return countryName(value as string);
+    case "countries":
+      return (value as string[]).map(countryName).join(", ") || words.allCountries;
+    case "stores":
+      return (value as Api["PickupStore"][]).map(storeInWords).join(", ") || words.none;
+    case "intro":
+      return both(value as Api["Translations"]);
+    case "adultCheck":
+      return words.adultChecks[value as Api["AgeRule"]["adultCheck"]];
+    default:
+      return String(value);
+  }
+}

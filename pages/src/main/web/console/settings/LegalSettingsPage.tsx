@@ -1,0 +1,58 @@
+import type { Api } from "../../common/api";
+import { useLoaded } from "../../common/useLoaded";
+import { text } from "../text";
+import { BothLanguages } from "./controls";
+import { SettingsBoard, SettingsForm } from "./SettingsForm";
+import { textOf } from "./values";
+
+const words = text.settings;
+
+/** Publishes new versions of the terms of sale and the privacy policy. */
+export const LegalSettingsPage = () => (
+  <SettingsBoard title={text.areas.legalSettings}>
+    {(latest) =>
+      (["terms", "privacy"] as const).map((kind) => (
+        <SettingsForm
+          latest={latest}
+          section={kind === "terms" ? "TERMS" : "PRIVACY"}
+          span={12}
+          button={words.publish}
+          valueOf={(fields) => textOf(fields, "text")}
+        >
+          {({ texts }) => <Wording kind={kind} published={texts[kind]} />}
+        </SettingsForm>
+      ))
+    }
+  </SettingsBoard>
+);
+
+type Props = { kind: "terms" | "privacy"; published: Api["LegalText"] | undefined };
+
+/** Until the first version is published here, it begins with the text that the gateway serves. */
+function Wording({ kind, published }: Props) {
+  const served = useLoaded<Api["LegalTextView"]>(published ? undefined : `/api/shop/${kind}`).data;
+  const inForce = published ?? served;
+  if (!inForce) return null;
+  return (
+    <>
+      {inForce.version === "template" ? (
+        <p class="notice warning">{words.isTemplate}</p>
+      ) : (
+        <p>
+          <a href={`/${kind}`} target="_blank">
+            {words.inForce(inForce.version)}
+          </a>
+        </p>
+      )}
+      <BothLanguages
+        name="text"
+        label={words.wording}
+        value={inForce.text}
+        rows={14}
+        maxLength={40_000}
+        isRequired
+      />
+      <p class="soft">{words.wordingHint}</p>
+    </>
+  );
+}

@@ -1,0 +1,116 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Failure } from "../../common/Failure";
+import { fieldsOf } from "../../common/Field";
+import { deadline } from "../../common/format";
+import { call, type Problem } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { Board } from "../Board";
+import { Section } from "../Section";
+import { text } from "../text";
+import { Differences, labelOf } from "./Differences";
+import { type Fields, lastChangeOf, type SectionName, type Settings, type View } from "./values";
+
+const words = text.settings;
+
+/** The newest settings that the page knows. */
+export type Latest = { view: View; reload: () => Promise<void> };
+
+type BoardProps = { title: string; children: (latest: Latest) => ComponentChildren };
+
+/** A page of forms, which are shown once the settings are loaded. */
+export function SettingsBoard({ title, children }: BoardProps) {
+  const { data: view, problem, isAway, reload } = useLoaded<View>("/api/settings");
+  if (!view && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
+  return (
+    <Board title={title}>
+      {view ? children({ view, reload }) : isAway && <p role="status">{text.partAway}</p>}
+      <Failure of={problem} />
+    </Board>
+  );
+}
+
+type Props = {
+  latest: Latest;
+  section: SectionName;
+  span?: number;
+  button?: string;
+  /** Makes the section's value for the API. */
+  valueOf: (fields: Fields) => unknown;
+  onSaved?: (saved: Settings) => Promise<void>;
+  children: (settings: Settings) => ComponentChildren;
+};
+
+/** The form of one section. It follows the newest settings until it is edited. From then on it keeps
+ * the version that its editor has seen, so that the API can refuse to overwrite a later change. */
+export function SettingsForm(props: Props) {
+  const { latest, section, span = 6, button = words.save, valueOf, onSaved, children } = props;
+  const { isBusy, problem, run } = useAction();
+  const [edited, setEdited] = useState<View>();
+  const [isSaved, setSaved] = useState(false);
+  const shown = edited ?? latest.view;
+  const last = lastChangeOf(shown, section);
+  const newer = lastChangeOf(latest.view, section);
+  const isOutdated = newer !== undefined && newer.version > shown.settings.version;
+
+  const edit = () => {
+    setEdited(shown);
+    setSaved(false);
+  };
+  const submit = (event: SubmitEvent) => {
+    const body = { basedOn: shown.settings.version, value: valueOf(fieldsOf(event)) };
+    const path = `/api/settings/${section.toLowerCase().replaceAll("_", "-")}`;
+    edit();
+    void run(async () => {
+      const saved = await call<View>("PUT", path, { body }).finally(latest.reload);
+      setEdited(undefined);
+      setSaved(true);
+      await onSaved?.(saved.settings);
+    });
+  };
+
+  return (
+    <Section title={words.sections[section]} span={span}>
+      <form class="stack" onSubmit={submit} onInput={edit}>
+        <div class="stack" key={last?.version}>
+          {children(shown.settings)}
+        </div>
+        {isOutdated && !isBusy ? (
+          <div class="notice warning stack" role="alert">
+            <p>{words.changedMeanwhile(newer.changedByName)}</p>
+            <Differences of={newer} />
+            <div class="row">
+              <button class="button" type="button" onClick={() => setEdited(undefined)}>
+                {words.loadTheirs}
+              </button>
+            </div>
+          </div>
+        ) : (
+          problem?.code !== "SETTINGS_CHANGED" && <Refusal of={problem} section={section} />
+        )}
+        <div class="row">
+          <button class="button primary" aria-disabled={isBusy}>
+            {button}
+          </button>
+          <p role="status">{isSaved && text.saved}</p>
+          {last && (
+            <p class="soft push">{words.lastChange(last.changedByName, deadline(last.at))}</p>
+          )}
+        </div>
+      </form>
+    </Section>
+  );
+}
+
+/** Names the fields that the API has refused, with advice where the form's own checks give none. */
+function Refusal({ of: problem, section }: { of: Problem | undefined; section: SectionName }) {
+  if (!problem?.errors) return <Failure of={problem} />;
+  const advice: Record<string, string> = words.advice;
+  const fields = new Set(problem.errors.map(({ field }) => field.split(/[.[]/)[1] ?? field));
+  return (
+    <p class="notice danger" role="alert">
+      {[...fields].map((name) => advice[name] ?? words.check(labelOf(section, name))).join(" ")}
+    </p>
+  );
+}

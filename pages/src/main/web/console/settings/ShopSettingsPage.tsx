@@ -1,0 +1,222 @@
+import { useState } from "preact/hooks";
+import { Failure } from "../../common/Failure";
+import { Field } from "../../common/Field";
+import { language } from "../../common/language";
+import { call, get } from "../../common/session";
+import { shop, type Shop } from "../../common/shop";
+import { useAction } from "../../common/useAction";
+import { scaled } from "../scaled";
+import { FileField } from "../stock/FileField";
+import { text } from "../text";
+import { BothLanguages, Check, Choice, countryOptions, EditButton, type Option } from "./controls";
+import { SettingsBoard, SettingsForm } from "./SettingsForm";
+import { type Fields, type Settings, textOf, type View } from "./values";
+
+const words = text.settings;
+const CURRENCIES = new Intl.DisplayNames(language, { type: "currency" });
+
+/** What the colour picker begins with. */
+const SUGGESTED_ACCENT = "#7b1e3a";
+
+/** The shop's name and look, its seller, and where it sells. */
+export const ShopSettingsPage = () => (
+  <SettingsBoard title={text.areas.settings}>
+    {(latest) => (
+      <>
+        <SettingsForm latest={latest} section="LOOK" span={12} valueOf={lookOf}>
+          {({ look }) => <LookFields look={look} />}
+        </SettingsForm>
+        <SettingsForm
+          latest={latest}
+          section="REGION"
+          valueOf={(fields) => ({
+            ...latest.view.settings.region,
+            ...fields,
+            withdrawalDays: Number(fields["withdrawalDays"]),
+          })}
+          onSaved={reloadForRegion}
+        >
+          {({ region }) => <RegionFields region={region} view={latest.view} />}
+        </SettingsForm>
+        <SettingsForm latest={latest} section="MERCHANT" valueOf={(fields) => fields}>
+          {({ merchant }) => (
+            <MerchantFields merchant={merchant} country={latest.view.settings.region.country} />
+          )}
+        </SettingsForm>
+      </>
+    )}
+  </SettingsBoard>
+);
+
+const lookOf = (fields: Fields) => ({
+  name: fields["name"],
+  logo: fields["logo"],
+  accent: fields["hasAccent"] && fields["accent"],
+  intro: textOf(fields, "intro"),
+  picture: fields["picture"],
+});
+
+function LookFields({ look }: { look: Settings["look"] }) {
+  const labels = words.fields.LOOK;
+  return (
+    <>
+      <div class="side-by-side">
+        <Field
+          name="name"
+          label={labels.name}
+          hint={words.nameHint}
+          maxLength={60}
+          defaultValue={look.name}
+          required
+        />
+        <div class="stack">
+          <Field
+            type="color"
+            name="accent"
+            label={labels.accent}
+            hint={words.accentHint}
+            defaultValue={look.accent ?? SUGGESTED_ACCENT}
+            onInput={({ currentTarget: { form } }) =>
+              ((form!.elements.namedItem("hasAccent") as HTMLInputElement).checked = true)
+            }
+          />
+          <Check name="hasAccent" isChecked={look.accent !== undefined}>
+            {words.useAccent}
+          </Check>
+        </div>
+      </div>
+      <BothLanguages name="intro" label={labels.intro} value={look.intro} rows={3} />
+      <div class="side-by-side">
+        <Picture name="logo" saved={look.logo} sideMax={512} />
+        <Picture name="picture" saved={look.picture} sideMax={1600} />
+      </div>
+    </>
+  );
+}
+
+type PictureProps = { name: "logo" | "picture"; saved: string | undefined; sideMax: number };
+
+/** Uploads a picture at once. Customers see it when the form is saved. */
+function Picture({ name, saved, sideMax }: PictureProps) {
+  const { isBusy, problem, run } = useAction();
+  const [file, setFile] = useState(saved);
+  const label = words.fields.LOOK[name];
+  const upload = async (chosen: File) => {
+    const body = await scaled(chosen, sideMax);
+    const options = { body, headers: { "Content-Type": body.type } };
+    setFile((await call<{ name: string }>("POST", "/api/settings/pictures", options)).name);
+  };
+  return (
+    <div class="stack" aria-busy={isBusy}>
+      <FileField
+        accept="image/png,image/jpeg,image/webp"
+        label={label}
+        hint={words.pictureHints[name]}
+        onChoose={(chosen) => void run(() => upload(chosen))}
+      />
+      <Failure of={problem} />
+      {file && (
+        <div class="row">
+          <input type="hidden" name={name} value={file} />
+          <img class="shop-picture" src={`/api/shop/pictures/${file}`} alt={label} />
+          <EditButton onClick={() => setFile(undefined)}>{words.removePicture[name]}</EditButton>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function MerchantFields({
+  merchant,
+  country,
+}: {
+  merchant: Settings["merchant"];
+  country: string;
+}) {
+  const field = (name: keyof typeof merchant, maxLength: number, required: boolean) => ({
+    name,
+    label: words.fields.MERCHANT[name],
+    defaultValue: merchant[name],
+    maxLength,
+    required,
+  });
+  const isKorean = country === "KR";
+  return (
+    <>
+      <p>{words.merchantDetail}</p>
+      <div class="side-by-side">
+        <Field {...field("name", 100, true)} />
+        <Field {...field("representative", 100, isKorean)} />
+      </div>
+      <Field {...field("address", 300, true)} />
+      <div class="side-by-side">
+        <Field {...field("phone", 40, true)} type="tel" />
+        <Field {...field("email", 254, true)} type="email" hint={words.emailHint} />
+      </div>
+      <div class="side-by-side">
+        <Field {...field("businessNumber", 60, isKorean)} />
+        {(isKorean || merchant.mailOrderNumber) && (
+          <Field {...field("mailOrderNumber", 60, isKorean)} />
+        )}
+      </div>
+    </>
+  );
+}
+
+const supported = (key: "currency" | "timeZone", chosen: string) => [
+  ...new Set([...Intl.supportedValuesOf(key), chosen]),
+];
+
+function RegionFields({ region, view }: { region: Settings["region"]; view: View }) {
+  const labels = words.fields.REGION;
+  const countries = countryOptions(view.countries);
+  const isFixed = view.regionFixed;
+  const zones = supported("timeZone", region.zone).map((it): Option => [it, it]);
+  const currencies = supported("currency", region.currency).map((it): Option => [
+    it,
+    `${it} – ${CURRENCIES.of(it)}`,
+  ]);
+  return (
+    <>
+      <Choice name="country" label={labels.country} options={countries} chosen={region.country} />
+      <div class="side-by-side">
+        <Choice
+          name="zone"
+          label={labels.zone}
+          options={zones}
+          chosen={region.zone}
+          disabled={isFixed}
+        />
+        <Choice
+          name="currency"
+          label={labels.currency}
+          options={currencies}
+          chosen={region.currency}
+          disabled={isFixed}
+        />
+      </div>
+      <p class="soft">{isFixed ? words.regionFixed : words.regionOpen}</p>
+      <Field
+        type="number"
+        name="withdrawalDays"
+        label={labels.withdrawalDays}
+        hint={words.withdrawalHint}
+        min={1}
+        max={365}
+        defaultValue={String(region.withdrawalDays)}
+        required
+      />
+    </>
+  );
+}
+
+/** The console formats amounts and times by what its document says, so it needs a new document. The
+ * gateway has the change within a second or two. */
+async function reloadForRegion({ region }: Settings) {
+  const isIn = ({ country, currency, zone }: Shop) =>
+    country === region.country && currency === region.currency && zone === region.zone;
+  if (isIn(shop)) return;
+  for (let tries = 0; tries < 20 && !isIn(await get<Shop>("/api/shop")); tries++)
+    await new Promise((resolve) => setTimeout(resolve, 250));
+  location.reload();
+}

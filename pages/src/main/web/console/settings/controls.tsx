@@ -1,0 +1,133 @@
+import type { ComponentChildren, SelectHTMLAttributes } from "preact";
+import { useId, useState } from "preact/hooks";
+import { countryName } from "../../common/address";
+import type { Api } from "../../common/api";
+import { Field } from "../../common/Field";
+import { secondsOf } from "../../common/format";
+import { language } from "../../common/language";
+import { languageName } from "../languageName";
+
+type CheckProps = { name: string; isChecked: boolean; children: ComponentChildren };
+
+export const Check = ({ name, isChecked, children }: CheckProps) => (
+  <label class="check">
+    <input type="checkbox" name={name} defaultChecked={isChecked} />
+    <span>{children}</span>
+  </label>
+);
+
+/** A button that edits its form. It fires `input` as a field does, so that the form notices it. */
+export const EditButton = (props: { onClick: () => void; children: ComponentChildren }) => (
+  <button
+    class="button"
+    type="button"
+    onClick={({ currentTarget }) => {
+      currentTarget.dispatchEvent(new Event("input", { bubbles: true }));
+      props.onClick();
+    }}
+  >
+    {props.children}
+  </button>
+);
+
+export type Option = [value: string, label: string];
+
+type ChoiceProps = Omit<SelectHTMLAttributes, "id"> & {
+  label: string;
+  options: Option[];
+  chosen?: string;
+};
+
+export function Choice({ label, options, chosen, ...select }: ChoiceProps) {
+  const id = useId();
+  const [selected, setSelected] = useState(chosen);
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <select
+        class="input"
+        id={id}
+        onInput={({ currentTarget }) => setSelected(currentTarget.value)}
+        {...select}
+      >
+        {options.map(([value, name]) => (
+          <option key={value} value={value} selected={value === selected}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+/** The options for these countries, sorted by their names. */
+export const countryOptions = (codes: string[]) =>
+  codes
+    .map((code): Option => [code, countryName(code)])
+    .sort((a, b) => a[1].localeCompare(b[1], language));
+
+type TextProps = {
+  name: string;
+  label: string;
+  value: Api["Translations"] | undefined;
+  rows?: number;
+  maxLength?: number;
+  isRequired?: boolean;
+};
+
+/** A text in both languages, as the fields `name.ko` and `name.en`. */
+export function BothLanguages(props: TextProps) {
+  const { name, label, value, rows, maxLength = 400, isRequired = false } = props;
+  const id = useId();
+  return (
+    <div class="side-by-side">
+      {(["ko", "en"] as const).map((it) => {
+        const title = `${label} (${languageName(it)})`;
+        const input = {
+          name: `${name}.${it}`,
+          lang: it,
+          maxLength,
+          defaultValue: value?.[it],
+          required: isRequired && it === language,
+        };
+        return rows ? (
+          <div class="field">
+            <label for={`${id}-${it}`}>{title}</label>
+            <textarea class="input" id={`${id}-${it}`} rows={rows} {...input} />
+          </div>
+        ) : (
+          <Field label={title} {...input} />
+        );
+      })}
+    </div>
+  );
+}
+
+export const [MINUTE, HOUR, DAY] = [60, 3_600, 86_400];
+
+type DurationProps = {
+  name: string;
+  label: string;
+  hint?: string;
+  value: string;
+  /** The seconds of the unit that the label names. */
+  unit: number;
+  /** In seconds. */
+  range: [min: number, max: number];
+};
+
+export const DurationField = ({ value, unit, range: [min, max], ...field }: DurationProps) => (
+  <Field
+    {...field}
+    type="number"
+    min={min / unit}
+    max={max / unit}
+    step="any"
+    defaultValue={String(secondsOf(value) / unit)}
+    required
+  />
+);
+
+/** What was typed into a `DurationField`, as the API takes it. */
+export const durationOf = (typed: string | undefined, unit: number) =>
+  `PT${Math.round(Number(typed) * unit)}S`;

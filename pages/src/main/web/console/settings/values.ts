@@ -1,0 +1,16 @@
+import type { Api } from "../../common/api";
+
+export type View = Api["SettingsView"];
+export type Settings = Api["ShopSettings"];
+export type SettingsChange = Api["SettingsChange"];
+export type SectionName = SettingsChange["section"];
+export type Fields = Record<string, string>;
+
+/** The text of the fields `name.ko` and `name.en`. A language that is left empty gets the other. */
+export function textOf(fields: Fields, name: string) {
+  const [ko, en] = [fields[`${name}.ko`]?.trim(), fields[`${name}.en`]?.trim()];
+  return ko || en ? { ko: ko || en, en: en || ko } : undefined;
+}
+
+export const lastChangeOf = (view: View, section: SectionName) =>
+  view.lastChanges.find((change) => change.section === section);

@@ -1,0 +1,128 @@
+import type { Api, WineType } from "../../common/api";
+import { money } from "../../common/format";
+import { sizeOf } from "../../common/pictures";
+import { messages } from "../../messages";
+import { Table } from "../Board";
+import { text } from "../text";
+import { ImportRemarks, labelOf } from "./ImportRemarks";
+import { useFirstRows } from "./useFirstRows";
+
+type Example = Api["ExampleRow"];
+type Props = { of: Api["ImportPreview"]; isBusy: boolean; onImport: () => void };
+
+/** Shows what an import would add, change and leave out. */
+export function ImportPreview({ of: preview, isBusy, onImport }: Props) {
+  const words = text.wineImport;
+  const { created, changed, unchanged, leftOut, examples } = preview;
+  const toStore = created + changed;
+  return (
+    <>
+      <p class={`notice ${leftOut > 0 ? "warning" : ""}`} role="status">
+        {toStore + leftOut === 0 && unchanged > 0 ? words.importedBefore : words.wouldDo(preview)}
+      </p>
+      {created > 0 && (
+        <NewWines of={examples.filter(({ changes }) => changes.length === 0)} total={created} />
+      )}
+      {changed > 0 && (
+        <Changes of={examples.filter(({ changes }) => changes.length > 0)} total={changed} />
+      )}
+      <ImportRemarks of={preview.remarked} />
+      {toStore > 0 && (
+        <div class="row">
+          <button class="button primary" type="button" aria-disabled={isBusy} onClick={onImport}>
+            {words.importNow(toStore)}
+          </button>
+          {leftOut > 0 && <span class="soft">{words.correctLater}</span>}
+        </div>
+      )}
+    </>
+  );
+}
+
+function NewWines({ of: rows, total }: { of: Example[]; total: number }) {
+  const words = text.wineImport;
+  const { shown, more } = useFirstRows(rows);
+  const title = words.newWines(shown.length, total);
+  const columns = [
+    "name",
+    "producer",
+    "type",
+    "vintage",
+    "country",
+    "region",
+    "grapes",
+    "bottleMl",
+    "abv",
+    "price",
+    "initialStock",
+  ];
+  return (
+    <>
+      <h3>{title}</h3>
+      <Table label={title}>
+        <thead>
+          <tr>
+            {[text.fileRow, ...columns.map(labelOf)].map((label) => (
+              <th scope="col">{label}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody class="import-rows">
+          {shown.map(({ row, wine }) => (
+            <tr key={row}>
+              <td>{row}</td>
+              {columns.map((field) => (
+                <td>{cellOf(wine, field)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+      {more}
+    </>
+  );
+}
+
+function Changes({ of: rows, total }: { of: Example[]; total: number }) {
+  const { shown, more } = useFirstRows(rows);
+  const title = text.wineImport.changedWines(shown.length, total);
+  return (
+    <>
+      <h3>{title}</h3>
+      <Table label={title}>
+        <tbody class="import-rows">
+          {shown.map(({ row, wine, changes }) => (
+            <tr key={row}>
+              <td>{row}</td>
+              <td>{wine.producer}</td>
+              <th scope="row">
+                {wine.name} {cellOf(wine, "vintage")}
+              </th>
+              <td>
+                {changes.map(({ field, from, to }) => (
+                  <div>
+                    {labelOf(field)}: {valueOf(field, from)} → <b>{valueOf(field, to)}</b>
+                  </div>
+                ))}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+      {more}
+    </>
+  );
+}
+
+function cellOf(wine: Example["wine"], field: string) {
+  if (field === "vintage") return wine.nonVintage === "true" ? "NV" : wine.vintage;
+  if (field !== "bottleMl") return valueOf(field, wine[field]);
+  return sizeOf({ bottleMl: Number(wine.bottleMl) || 750, packSize: Number(wine.packSize) || 1 });
+}
+
+function valueOf(field: string, cell: string | undefined) {
+  if (!cell) return "–";
+  if (field === "price") return money(Number(cell));
+  if (field === "abv") return `${Number(cell)}%`;
+  return field === "type" ? messages.types[cell as WineType] : cell;
+}

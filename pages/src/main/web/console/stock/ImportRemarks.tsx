@@ -1,0 +1,94 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { number } from "../../common/format";
+import { Table } from "../Board";
+import { Choice, type Option } from "../settings/controls";
+import { text } from "../text";
+import { useFirstRows } from "./useFirstRows";
+
+type Row = Api["RemarkedRow"];
+type Remark = Api["ImportRemark"];
+
+export const labelOf = (field: string) =>
+  (text.wineImport.fields as Record<string, string>)[field] ?? field;
+
+/** Lists the rows that are left out, and then those that are imported with a warning. */
+export function ImportRemarks({ of: rows }: { of: Row[] }) {
+  const words = text.wineImport;
+  const isLeftOut = (row: Row) => row.remarks.some(({ fault }) => fault);
+  return (
+    <>
+      <Remarks title={words.leftOutRows} rows={rows.filter(isLeftOut)} />
+      <Remarks title={words.warnedRows} rows={rows.filter((row) => !isLeftOut(row))} />
+    </>
+  );
+}
+
+/** A list may have one reason thousands of times, so the rows can be filtered by their reason. */
+function Remarks({ title, rows }: { title: (count: number) => string; rows: Row[] }) {
+  const words = text.wineImport;
+  const [reason, setReason] = useState("");
+  const { shown, more } = useFirstRows(
+    rows.filter(({ remarks }) => !reason || remarks.some((it) => reasonOf(it) === reason)),
+  );
+  if (rows.length === 0) return null;
+  const counts = new Map<string, number>();
+  for (const it of rows.flatMap(({ remarks }) => remarks.map(reasonOf)))
+    counts.set(it, (counts.get(it) ?? 0) + 1);
+  const reasons = [...counts]
+    .sort(([, a], [, b]) => b - a)
+    .map(([it, count]): Option => [it, `${it} (${number(count)})`]);
+  return (
+    <>
+      <h3>{title(rows.length)}</h3>
+      {reasons.length > 1 && (
+        <>
+          <p class="soft">{reasons.map(([, label]) => label).join(" · ")}</p>
+          <div class="row">
+            <Choice
+              label={words.onlyReason}
+              options={[["", words.allReasons], ...reasons]}
+              onChange={({ currentTarget }) => setReason(currentTarget.value)}
+            />
+          </div>
+        </>
+      )}
+      <Table label={title(rows.length)}>
+        <thead>
+          <tr>
+            {[text.fileRow, text.wine, text.why].map((label) => (
+              <th scope="col">{label}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody class="import-rows">
+          {shown.map(({ row, wine, remarks }) => (
+            <tr key={row}>
+              <td>{row}</td>
+              <td>{wine}</td>
+              <td>
+                {remarks.map((remark) => (
+                  <div>
+                    <b>{labelOf(remark.field)}:</b> {sentenceOf(remark)}
+                  </div>
+                ))}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+      {more}
+    </>
+  );
+}
+
+const reasonOf = ({ field, code }: Remark) =>
+  `${labelOf(field)}: ${text.wineImport.remarks[code].reason}`;
+
+/** The service's English message stands in where the console does not know what a field allows. */
+function sentenceOf({ field, code, value, message }: Remark) {
+  const { remarks, allowed } = text.wineImport;
+  const rule =
+    code === "INVALID" ? ((allowed as Record<string, string>)[field] ?? `(${message})`) : "";
+  return `${remarks[code].sentence(value)} ${rule}`;
+}

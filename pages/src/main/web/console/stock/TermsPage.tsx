@@ -1,0 +1,211 @@
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { ConfirmButton } from "../../common/ConfirmButton";
+import { Field, fieldsOf } from "../../common/Field";
+import { number } from "../../common/format";
+import { language } from "../../common/language";
+import { useQuery } from "../../common/router";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { forgetAnswers, useLoaded } from "../../common/useLoaded";
+import { Board } from "../Board";
+import { FileFailure } from "../FileFailure";
+import paths from "../paths.json";
+import { Rows } from "../Rows";
+import { Section } from "../Section";
+import { text } from "../text";
+import { namesIn } from "./WineFields";
+
+type OwnTerm = Api["OwnTerm"];
+type Kind = OwnTerm["kind"];
+
+/** What the form begins with. */
+type Draft = Partial<OwnTerm>;
+
+const PATH = "/api/products/terms";
+const words = text.wineTerms;
+
+const LISTS = {
+  REGION: "regions",
+  GRAPE: "grapes",
+  FOOD: "foods",
+  CRITIC: "critics",
+  COUNTRY: "countries",
+} satisfies Record<Kind, keyof Api["Terms"]>;
+
+/** The names in wines that are not translated, the merchant's own terms, and the form for a term. */
+export function TermsPage() {
+  const showsOwn = useQuery()[0].has("own");
+  const [form, setForm] = useState<{ key: number; draft: Draft; done?: string }>({
+    key: 0,
+    draft: {},
+  });
+  const [changes, setChanges] = useState(0);
+  const edit = (draft: Draft) => setForm({ key: form.key + 1, draft });
+  // A list keeps its rows in place, so it is made anew after a change.
+  const changed = (done: string) => {
+    forgetAnswers();
+    setChanges(changes + 1);
+    setForm({ key: form.key + 1, draft: {}, done });
+  };
+
+  return (
+    <Board title={text.areas.wineTerms}>
+      {showsOwn ? (
+        <OwnTerms key={changes} edit={edit} changed={changed} />
+      ) : (
+        <MissingTerms key={changes} edit={edit} />
+      )}
+      <Section title={words.form} span={5}>
+        <div role="status">{form.done && <p class="notice success">{form.done}</p>}</div>
+        <TermForm key={form.key} draft={form.draft} takesFocus={form.key > 0} changed={changed} />
+      </Section>
+    </Board>
+  );
+}
+
+type Edit = { edit: (draft: Draft) => void };
+type Changed = { changed: (done: string) => void };
+
+const MissingTerms = ({ edit }: Edit) => (
+  <Rows<Api["MissingTerm"]>
+    title={words.missing}
+    span={7}
+    path={`${PATH}/missing?size=20`}
+    idOf={({ kind, name }) => `${kind} ${name}`}
+    columns={[
+      { title: text.name, cell: ({ name }) => name },
+      { title: words.kind, cell: ({ kind }) => words.kinds[kind] },
+      { title: text.wines, cell: ({ wines }) => number(wines), isAmount: true },
+      {
+        title: text.action,
+        cell: ({ kind, name }) => (
+          <button
+            class="button"
+            type="button"
+            onClick={() => edit({ kind, [/\p{Script=Hangul}/u.test(name) ? "ko" : "en"]: name })}
+          >
+            {words.translate}
+          </button>
+        ),
+      },
+    ]}
+    none={words.noneMissing}
+    aside={<a href={`${paths.wineTerms}?own`}>{words.own}</a>}
+    isPaged
+  />
+);
+
+const OwnTerms = ({ edit, changed }: Edit & Changed) => (
+  <Rows<OwnTerm>
+    title={words.own}
+    span={7}
+    path={`${PATH}/own?size=20`}
+    idOf={({ id }) => id}
+    columns={[
+      { title: words.en, cell: ({ en }) => en },
+      { title: words.ko, cell: ({ ko }) => ko },
+      { title: words.kind, cell: ({ kind }) => words.kinds[kind] },
+      {
+        title: text.action,
+        cell: (term) => (
+          <>
+            <button class="button" type="button" onClick={() => edit(term)}>
+              {words.change}
+            </button>
+            <ConfirmButton
+              label={text.undo.delete}
+              title={text.undo.title(term[language])}
+              keep={text.keep}
+              action={async () => {
+                await call("DELETE", `${PATH}/own/${term.id}`);
+                changed(text.undo.done(term[language]));
+              }}
+            >
+              <p>{words.deleteDetail}</p>
+            </ConfirmButton>
+          </>
+        ),
+      },
+    ]}
+    none={words.noneOwn}
+    aside={<a href={paths.wineTerms}>{words.missing}</a>}
+    isPaged
+  />
+);
+
+function TermForm({ draft, takesFocus, changed }: { draft: Draft; takesFocus: boolean } & Changed) {
+  const id = useId();
+  const form = useRef<HTMLFormElement>(null);
+  const [kind, setKind] = useState<Kind>(draft.kind ?? "REGION");
+  const listed = useLoaded<Api["Terms"]>(PATH).data?.[LISTS[kind]];
+  const { isBusy, problem, run } = useAction();
+  useEffect(() => {
+    if (takesFocus)
+      form.current!.querySelector<HTMLElement>(draft.en ? "[name=ko]" : "[name=en]")!.focus();
+  }, []);
+
+  const save = (event: SubmitEvent) => {
+    const { en, ko, others = "", under = "" } = fieldsOf(event);
+    const body = { kind, en, ko, others: namesIn(others), ...(under.trim() && { under }) };
+    void run(async () => {
+      const term = await call<OwnTerm>("PUT", `${PATH}/own`, { body });
+      changed(words.saved(term.en, term.ko));
+    });
+  };
+
+  return (
+    <form class="stack" ref={form} onSubmit={save}>
+      <div class="field">
+        <label for={id}>{words.kind}</label>
+        <select
+          class="input"
+          id={id}
+          value={kind}
+          onChange={({ currentTarget }) => setKind(currentTarget.value as Kind)}
+        >
+          {(Object.keys(LISTS) as Kind[]).map((it) => (
+            <option value={it}>{words.kinds[it]}</option>
+          ))}
+        </select>
+      </div>
+      {/* A term is saved under its English name, so another name would make a second term. */}
+      <Field
+        name="en"
+        label={words.en}
+        hint={words.enHint}
+        maxLength={60}
+        defaultValue={draft.en ?? ""}
+        readOnly={!!draft.id}
+        required
+      />
+      <Field name="ko" label={words.ko} maxLength={60} defaultValue={draft.ko ?? ""} required />
+      <Field
+        name="others"
+        label={words.others}
+        hint={words.othersHint}
+        defaultValue={draft.others?.join(", ") ?? ""}
+      />
+      {kind !== "COUNTRY" && (
+        <Field
+          name="under"
+          label={words.under[kind]}
+          hint={text.optional}
+          list={`${id}-listed`}
+          autocomplete="off"
+          maxLength={60}
+          defaultValue={draft.under ?? ""}
+        />
+      )}
+      <datalist id={`${id}-listed`}>
+        {listed?.map((term) => (
+          <option value={term[language]} />
+        ))}
+      </datalist>
+      <FileFailure of={problem} />
+      <button class="button primary" aria-disabled={isBusy}>
+        {text.save}
+      </button>
+    </form>
+  );
+}

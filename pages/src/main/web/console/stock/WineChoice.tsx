@@ -1,0 +1,79 @@
+import { useState } from "preact/hooks";
+import type { PageOf, Wine } from "../../common/api";
+import { Field } from "../../common/Field";
+import { money } from "../../common/format";
+import { useLoaded } from "../../common/useLoaded";
+import { titleOf } from "../../common/wineTexts";
+import { messages } from "../../messages";
+import { text } from "../text";
+import { CaseNotice } from "./CaseNotice";
+
+/**
+ * One of thousands of wines. The list follows each key, and no wine is chosen until staff choose one.
+ * A search does not change that choice.
+ *
+ * @param chosen the id of the wine that the sale has so far
+ */
+export function WineChoice({
+  chosen,
+  isOptional,
+}: {
+  chosen: string | undefined;
+  isOptional?: boolean;
+}) {
+  const [words, setWords] = useState("");
+  const [picked, setPicked] = useState<Wine>();
+  const found = useLoaded<PageOf<Wine>>(
+    `/api/products?${new URLSearchParams({ q: words, size: "100" })}`,
+  );
+  const own = useLoaded<Wine>(chosen && `/api/products/${chosen}`).data;
+  if (chosen && !own) return null;
+
+  const current = picked ?? own;
+  const matches = found.data?.content ?? [];
+  const total = found.data?.page.totalElements ?? 0;
+  const isListed = matches.some(({ id }) => id === current?.id);
+  const wines = current && !isListed ? [current, ...matches] : matches;
+  return (
+    <>
+      <Field
+        type="search"
+        label={text.findWine}
+        placeholder={text.wineSearchHint}
+        {...(total > matches.length && { hint: text.firstOfWines(matches.length, total) })}
+        onInput={({ currentTarget }) => setWords(currentTarget.value)}
+        // Otherwise Enter sends the form.
+        onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
+      />
+      <div class="field">
+        <label for="productId">{text.wine}</label>
+        <select
+          class="input"
+          id="productId"
+          name="productId"
+          aria-describedby="chosen-wine"
+          required={!isOptional}
+          value={current?.id ?? ""}
+          onChange={({ currentTarget }) =>
+            setPicked(wines.find(({ id }) => id === currentTarget.value))
+          }
+        >
+          <option value="" disabled>
+            {text.chooseWine(total)}
+          </option>
+          {wines.map((wine) => (
+            <option key={wine.id} value={wine.id}>
+              {[titleOf(wine), money(wine.price), wine.sku].filter(Boolean).join(" · ")}
+            </option>
+          ))}
+        </select>
+        {/* A narrow list cuts off the end of the title, which has the vintage and the size. */}
+        <p class="hint" id="chosen-wine">
+          {current &&
+            `${titleOf(current)}, ${money(current.price)}, ${current.forSale === false ? messages.shelf.offSale : text.forSale(current.available)}`}
+        </p>
+      </div>
+      <CaseNotice of={current} />
+    </>
+  );
+}

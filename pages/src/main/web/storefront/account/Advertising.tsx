@@ -1,0 +1,41 @@
+import { useId } from "preact/hooks";
+import { Change } from "../../common/Change";
+import { date } from "../../common/format";
+import type { Member } from "../../common/member";
+import { call } from "../../common/session";
+import { advertisingTexts as text } from "../../messages/advertising";
+
+/** The consent is a choice of its own, and is ticked only if the customer has already given it. */
+export function AdvertisingConsent({ isGiven = false }: { isGiven?: boolean }) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label class="check">
+        <input type="checkbox" name="advertising" defaultChecked={isGiven} aria-describedby={id} />
+        <span>{text.consent}</span>
+      </label>
+      <p class="hint" id={id}>
+        {text.consentHint}
+      </p>
+    </div>
+  );
+}
+
+/** The account's form that gives or withdraws the consent. */
+export function Advertising({ of: member, reload }: { of: Member; reload: () => Promise<void> }) {
+  const since = member.advertisingConsentAt;
+  return (
+    <Change
+      title={text.title}
+      button={text.save}
+      done={text.saved}
+      action={async ({ advertising }) => {
+        await call("PUT", "/api/users/me/advertising", { body: { agreed: !!advertising } });
+        await reload();
+      }}
+    >
+      <p>{since ? text.agreedOn(date(since)) : text.notAgreed}</p>
+      <AdvertisingConsent isGiven={!!since} />
+    </Change>
+  );
+}

@@ -1,0 +1,115 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { Field, fieldsOf } from "../../common/Field";
+import { language } from "../../common/language";
+import { logIn } from "../../common/member";
+import { Page } from "../../common/Page";
+import { useQuery } from "../../common/router";
+import { call, Refused, type Problem } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { messages } from "../../messages";
+import { accountTexts } from "../../messages/account";
+import { advertisingTexts as text } from "../../messages/advertising";
+import { AdvertisingConsent } from "./Advertising";
+import { OneThing } from "./LinkPages";
+import { NewPassword } from "./NewPassword";
+
+const CLAIMS = "/api/auth/account-claims";
+
+/**
+ * Where an imported customer claims the account. An offer links to this page with the customer's id,
+ * which only has the link with the token sent.
+ */
+export function ClaimPage() {
+  const [query] = useQuery();
+  const token = query.get("token");
+  const customerId = query.get("customer");
+  if (token) return <Claim token={token} />;
+  return (
+    <OneThing
+      {...text.claimLink}
+      action={(_, { email }) => call("POST", CLAIMS, { body: email ? { email } : { customerId } })}
+    >
+      {!customerId && (
+        <Field
+          name="email"
+          type="email"
+          label={messages.login.email}
+          autocomplete="username"
+          required
+        />
+      )}
+    </OneThing>
+  );
+}
+
+function Claim({ token }: { token: string }) {
+  const [account, setAccount] = useState<Api["AccountToClaim"]>();
+  const { isBusy, problem, run } = useAction();
+  useEffect(() => {
+    void run(async () => setAccount(await call("POST", `${CLAIMS}/previews`, { body: { token } })));
+  }, [token]);
+
+  const claim = (event: SubmitEvent, email: string) => {
+    const { name, password = "", advertising } = fieldsOf(event);
+    void run(async () => {
+      const body = { token, name, password, locale: language, advertising: !!advertising };
+      await call("PUT", CLAIMS, { body });
+      await logIn({ email, password }, null);
+    });
+  };
+  if (!account && !problem) return <main id="main" class="page" aria-busy="true" />;
+  return (
+    <Page title={text.claimLink.title} class="message">
+      <h1>{text.claimLink.title}</h1>
+      {account && (
+        <form class="stack" onSubmit={(event) => claim(event, account.email)}>
+          <p>{text.claim(account.email)}</p>
+          <Field
+            name="name"
+            label={accountTexts.join.name}
+            autocomplete="name"
+            // An account without a name in the merchant's file is named by its address.
+            defaultValue={account.name.includes("@") ? "" : account.name}
+            maxLength={100}
+            required
+          />
+          <NewPassword />
+          <AdvertisingConsent isGiven={account.advertising} />
+          <p class="soft">
+            {accountTexts.join.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
+            <a href="/privacy">{messages.legal.privacy}</a>
+          </p>
+          <button class="button primary large" aria-disabled={isBusy}>
+            {text.claimButton}
+          </button>
+        </form>
+      )}
+      <Failure of={problem} />
+      {problem?.code === "INVALID_LINK" && <a href="/claim">{text.newLink}</a>}
+    </Page>
+  );
+}
+
+/** Sends the link that claims the account if a sign-up is refused because it has been imported. */
+export async function signUpOrClaim(email: string, signUp: () => Promise<unknown>) {
+  try {
+    await signUp();
+  } catch (error) {
+    if (error instanceof Refused && error.problem.unclaimed) {
+      await call("POST", CLAIMS, { body: { email } });
+    }
+    throw error;
+  }
+}
+
+/** Shows why a sign-up with [signUpOrClaim] has created no account. */
+export const SignUpFailure = ({ of: problem }: { of: Problem | undefined }) =>
+  problem?.unclaimed ? (
+    <p class="notice" role="alert">
+      {text.prepared}
+    </p>
+  ) : (
+    <Failure of={problem} />
+  );

@@ -1,0 +1,59 @@
+import { releaseTexts } from "../../messages/releases";
+import type { Api, SaleEvent, Wine } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { longDay, time } from "../../common/format";
+import { Label } from "../../common/pictures";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { titleOf } from "../../common/wineTexts";
+import { openingOf } from "../release/openingOf";
+import { cancelReminder } from "../release/Reminder";
+
+/** The releases that the customer will be reminded of. */
+export function ReleaseReminders() {
+  const { data, reload } = useLoaded<Api["RemindedRelease"][]>("/api/release-reminders");
+  if (!data?.length) return null;
+  return (
+    <>
+      <p>{releaseTexts.reminder.list}</p>
+      <ul class="lines">
+        {data.map(({ eventId }) => (
+          <Row key={eventId} id={eventId} reload={reload} />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
+  const event = useLoaded<SaleEvent>(`/api/events/${id}`).data;
+  const wine = useLoaded<Wine>(event && `/api/products/${event.productId}`).data;
+  const { isBusy, problem, run } = useAction();
+  if (!event) return null;
+  const opensAt = openingOf(event);
+  return (
+    <li class="line">
+      {wine ? <Label of={wine} /> : <span class="label-to-come" />}
+      <div>
+        <a class="name" href={`/events/${id}`}>
+          {wine ? titleOf(wine) : event.name}
+        </a>
+        <p class="soft">
+          {longDay(opensAt)} {time(opensAt)}
+        </p>
+        <Failure of={problem} />
+      </div>
+      <span />
+      <div class="row">
+        <button
+          class="button"
+          type="button"
+          aria-disabled={isBusy}
+          onClick={() => void run(() => cancelReminder(id).then(reload))}
+        >
+          {releaseTexts.reminder.cancel}
+        </button>
+      </div>
+    </li>
+  );
+}

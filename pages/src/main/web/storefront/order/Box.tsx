@@ -1,0 +1,99 @@
+import { useState } from "preact/hooks";
+import { placeIn } from "../../common/address";
+import type { Api, Order, PageOf } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { delivery } from "../../messages/delivery";
+import { numberOf } from "./facts";
+import type { OrderProps } from "./OrderProps";
+
+const text = delivery.box;
+
+const canTakeMore = ({ id, status, fulfilment, packedAt, hold, replaces, boxId = id }: Order) =>
+  status === "PREPARING" && fulfilment?.address && !packedAt && !hold && !replaces && boxId === id;
+
+/**
+ * Offers to add an unpaid order to a paid one that is not packed yet.
+ *
+ * @param isFolded on the page of a release, so that a thousand winners do not ask for their orders at once
+ */
+export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: boolean }) {
+  const [isAsked, setAsked] = useState(false);
+  const { data } = useLoaded<PageOf<Order>>(
+    isAsked || !isFolded ? "/api/orders?status=PREPARING" : undefined,
+  );
+  const { isBusy, problem, run } = useAction();
+  const open = data?.content.filter(canTakeMore);
+  const add = ({ id }: Order) =>
+    run(async () => {
+      await call("PUT", `/api/orders/${order.id}/box`, { body: { orderId: id } });
+      await reload();
+    });
+  return (
+    <>
+      {isFolded && !isAsked && (
+        <p>
+          <button class="link" type="button" onClick={() => setAsked(true)}>
+            {text.ask}
+          </button>
+        </p>
+      )}
+      {isAsked && open?.length === 0 && <p role="status">{text.none}</p>}
+      {open?.map((first) => (
+        <div class="notice stack" key={first.id}>
+          <p>{text.offer(numberOf(first), placeIn(first.fulfilment!.address!))}</p>
+          <div class="row">
+            <button
+              class="button"
+              type="button"
+              aria-disabled={isBusy}
+              onClick={() => void add(first)}
+            >
+              {text.add(numberOf(first))}
+            </button>
+          </div>
+        </div>
+      ))}
+      <Failure of={problem} />
+    </>
+  );
+}
+
+/** Names the other orders in this order's box. An added order can leave the box until it is paid. */
+export function InBox({ order, reload }: OrderProps) {
+  const { data } = useLoaded<Api["Box"]>(`/api/orders/${order.id}/box`);
+  const { problem, run } = useAction();
+  const isUnpaid = order.status === "NOTPAYED";
+  const others = data && (isUnpaid ? [...data.together, ...data.apart] : data.together);
+  const leave = async () => {
+    await call("PUT", `/api/orders/${order.id}/fulfilment`, { body: order.fulfilment });
+    await reload();
+  };
+  if (!others?.length) return null;
+  return (
+    <div class="stack">
+      <p>
+        {text.with}{" "}
+        {others.map((other, index) => (
+          <>
+            {index > 0 && ", "}
+            <a href={`/orders/${other.id}`}>{numberOf(other)}</a>
+          </>
+        ))}
+      </p>
+      {order.boxId === order.id && order.status === "PREPARING" && (
+        <p class="soft">{text.cancelOthersFirst}</p>
+      )}
+      {isUnpaid && (
+        <p>
+          <button class="link" type="button" onClick={() => void run(leave)}>
+            {text.leave}
+          </button>
+        </p>
+      )}
+      <Failure of={problem} />
+    </div>
+  );
+}

@@ -1,0 +1,77 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { messages } from "../../messages";
+import { orderTexts } from "../../messages/orders";
+import type { Order, OrderLine, Quote } from "../../common/api";
+import { ConfirmButton } from "../../common/ConfirmButton";
+import { Failure } from "../../common/Failure";
+import { Field } from "../../common/Field";
+import { money } from "../../common/format";
+import { useQuote } from "../../common/useQuote";
+
+type Props = {
+  order: Order;
+  line: OrderLine;
+  /** The most units that the customer can choose. */
+  max: number;
+  /** The number that the dialog starts with. */
+  initial: number;
+  label: string;
+  title: string;
+  keep: string;
+  isPossible?: (quote: Quote) => boolean;
+  action: (units: { productId: string; quantity: number }) => Promise<unknown>;
+  /** Explains what happens at these amounts. */
+  children: (quote: Quote) => ComponentChildren;
+};
+
+/**
+ * Lets the customer cancel or return units of a line. Its dialog first says what that does to the
+ * coupon, to the delivery cost and to the money.
+ */
+export function GiveUpButton({
+  order,
+  line,
+  max,
+  initial,
+  isPossible,
+  action,
+  children,
+  ...words
+}: Props) {
+  const [typed, setTyped] = useState<string>();
+  const units = { productId: line.productId, quantity: Number(typed) };
+  const isValid = Number.isInteger(units.quantity) && units.quantity >= 1 && units.quantity <= max;
+  const { quote, problem } = useQuote(order, isValid ? { lines: [units] } : undefined);
+  const text = orderTexts.shrinking;
+  return (
+    <ConfirmButton
+      {...words}
+      onToggle={(isOpen) => setTyped(isOpen ? String(initial) : undefined)}
+      isBlocked={!quote || isPossible?.(quote) === false}
+      action={() => action(units)}
+    >
+      {max > 1 && (
+        <Field
+          label={line.packSize ? messages.wine.packs : messages.wine.quantity}
+          type="number"
+          min={1}
+          max={max}
+          value={typed ?? initial}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          required
+        />
+      )}
+      <div class="stack" role="status">
+        {!!quote?.discountLost && (
+          <p class="notice warning">{text.losesCoupon(money(quote.discountLost))}</p>
+        )}
+        {!!quote?.deliveryCostAdded && (
+          <p class="notice warning">{text.losesFreeDelivery(money(quote.deliveryCostAdded))}</p>
+        )}
+        {quote && children(quote)}
+      </div>
+      <Failure of={problem} />
+    </ConfirmButton>
+  );
+}

@@ -1,0 +1,30 @@
+import { useEffect } from "preact/hooks";
+import type { SaleEvent } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { remember, type Member } from "../../common/member";
+import { isLoggedIn, refresh } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+import { advertisingTexts as text } from "../../messages/advertising";
+
+/**
+ * Tells a member that a tier of the release is for a group of theirs. The merchant may have changed
+ * the group since the login, so the stored member and the access token are renewed.
+ */
+export function Invitation({ to: { tiers = [] } }: { to: SaleEvent }) {
+  const me = useLoaded<Member>(isLoggedIn() ? "/api/users/me" : undefined).data;
+  const { problem, run } = useAction();
+  const isInvited = tiers.some(({ groupId }) => groupId && me?.groups?.includes(groupId));
+  useEffect(() => {
+    if (me) remember(me);
+  }, [me]);
+  useEffect(() => {
+    if (isInvited) void run(() => refresh());
+  }, [isInvited]);
+  return (
+    <>
+      {isInvited && <p class="notice success">{text.invited}</p>}
+      <Failure of={problem} />
+    </>
+  );
+}

@@ -1,0 +1,75 @@
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { releaseTexts } from "../../messages/releases";
+import type { SaleEvent, Wine } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { longDay, time } from "../../common/format";
+import { member } from "../../common/member";
+import { call, isLoggedIn } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { calendarEntry } from "./calendarEntry";
+import { reminderKey } from "./reminderKey";
+
+type Props = { event: SaleEvent; wine: Wine | undefined; onClose: () => void };
+
+export async function cancelReminder(release: string) {
+  await call("DELETE", `/api/events/${release}/reminder`);
+  localStorage.removeItem(reminderKey(release));
+}
+
+/** Asks for the reminder of a release, and offers its calendar entry. */
+export function Reminder({ event, wine, onClose }: Props) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const [isSet, setSet] = useState(false);
+  const { isBusy, problem, run } = useAction();
+  const id = useId();
+  const text = releaseTexts.reminder;
+  const close = () => dialog.current!.close();
+
+  const request = async () => {
+    await call("PUT", `/api/events/${event.id}/reminder`);
+    localStorage.setItem(reminderKey(event.id), "set");
+    setSet(true);
+  };
+
+  useEffect(() => {
+    dialog.current!.showModal();
+    if (isLoggedIn()) void run(request);
+  }, []);
+
+  return (
+    <dialog ref={dialog} aria-labelledby={id} onClose={onClose}>
+      <div class="stack">
+        <h2 id={id}>{text.title(longDay(event.startsAt), time(event.startsAt))}</h2>
+        <p role="status">
+          {isSet && text.isSet(member.get()?.email ?? "")}
+          {!isLoggedIn() && <a href={`/login?then=/events/${event.id}`}>{text.logIn}</a>}
+        </p>
+        {problem?.code === "RELEASE_NOT_PLANNED" ? (
+          <p class="notice" role="alert">
+            {text.tooLate}
+          </p>
+        ) : (
+          <Failure of={problem} />
+        )}
+        <div class="row">
+          <a class="button primary" {...calendarEntry(event, wine)}>
+            {text.addToCalendar}
+          </a>
+          {isSet && (
+            <button
+              class="button"
+              type="button"
+              aria-disabled={isBusy}
+              onClick={() => void run(() => cancelReminder(event.id).then(close))}
+            >
+              {text.cancel}
+            </button>
+          )}
+          <button class="button" type="button" onClick={close}>
+            {text.close}
+          </button>
+        </div>
+      </div>
+    </dialog>
+  );
+}

@@ -1,0 +1,4 @@
+import { member } from "../../common/member";
+
+/** Where the browser notes a reminder, so that a release's page can show it without a request. */
+export const reminderKey = (release: string) => `reminder:${member.get()?.id}:${release}`;

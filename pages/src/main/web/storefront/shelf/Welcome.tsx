@@ -1,0 +1,12 @@
+import { language } from "../../common/language";
+import { shop } from "../../common/shop";
+
+/** The merchant's lines and picture. The picture has no text alternative, because it only sets the
+ * mood. */
+export const Welcome = () =>
+  shop.intro || shop.picture ? (
+    <div class="welcome">
+      {shop.intro && <p>{shop.intro[language]}</p>}
+      {shop.picture && <img src={shop.picture} alt="" />}
+    </div>
+  ) : null;

@@ -1,0 +1,31 @@
+import { messages } from "../../messages";
+import type { SaleEvent, Wine } from "../../common/api";
+import { longDay, money, time } from "../../common/format";
+
+/** Leads from a wine to its release, which has a price and a queue of its own. */
+export const ReleaseBox = ({ release, wine }: { release: SaleEvent; wine: Wine }) => (
+  <div class="buy-box stack">
+    <p>
+      {release.status === "SCHEDULED"
+        ? messages.wine.inRelease(longDay(release.startsAt), time(release.startsAt))
+        : messages.wine.inOpenRelease}
+    </p>
+    <p>
+      <strong>
+        {messages.release.terms(
+          money(release.price ?? wine.price),
+          release.perCustomer,
+          wine.packSize,
+        )}
+      </strong>
+    </p>
+    <div class="row">
+      <a
+        class={wine.available > 0 ? "button" : "button primary large"}
+        href={`/events/${release.id}`}
+      >
+        {messages.release.go}
+      </a>
+    </div>
+  </div>
+);

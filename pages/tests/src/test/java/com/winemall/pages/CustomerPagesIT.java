@@ -1,0 +1,87 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.StorefrontIT.button;
+import static com.winemall.pages.StorefrontIT.link;
+import static com.winemall.pages.StorefrontIT.logIn;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/// Importing customers and putting them into groups, and the pages of the links in their mails.
+@ShopTest
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class CustomerPagesIT {
+
+    private final FakeShop shop;
+    private final String address;
+
+    CustomerPagesIT(FakeShop shop, @LocalServerPort int port) {
+        this.shop = shop;
+        this.address = "http://localhost:" + port;
+    }
+
+    @BeforeEach
+    void open_the_shop() {
+        shop.open();
+    }
+
+    @Test
+    void a_file_is_checked_and_imported_and_a_customer_is_added_to_a_group(Page page) {
+        shop.role = "ADMIN";
+        logIn(page, address);
+        page.navigate(address + "/console/customer-import");
+
+        page.getByLabel("Choose a file")
+                .setInputFiles(
+                        new FilePayload("customers.csv", "text/csv", "Email,Name".getBytes(UTF_8)));
+        page.getByLabel("Add all of them to a group").fill("Newsletter");
+        button(page, "Check the file").click();
+        assertThat(page.getByText("The consent has no date")).isVisible();
+        button(page, "Import 499 customers").click();
+        link(page, "Show the customers").click();
+        assertThat(page.getByText("2,450,000 won")).isVisible();
+        page.getByLabel("Select Kim Seoyeon").check();
+        button(page, "Add to the group").click();
+
+        assertThat(page.getByText("The group is changed.")).isVisible();
+        assertThat(shop.customers.changes)
+                .containsExactly(
+                        "/api/users/imports?titleRow=1&columns=email:1,name:2&group=Newsletter&dryRun=true",
+                        "/api/users/imports?titleRow=1&columns=email:1,name:2&group=Newsletter",
+                        "/api/customer-groups/%s/members {add=[%s]}"
+                                .formatted(FakeCustomers.CLUB, FakeCustomers.KIM));
+        assertThat(shop.refused).isEmpty();
+    }
+
+    @Test
+    void an_imported_customer_unsubscribes_and_claims_the_account(Page page) {
+        page.navigate(address + "/unsubscribe?token=of-the-mail");
+        button(page, "Unsubscribe").click();
+        assertThat(page.getByText("You are unsubscribed.")).isVisible();
+
+        page.navigate(address + "/claim?customer=" + FakeCustomers.KIM);
+        button(page, "Email me the link").click();
+        assertThat(page.getByText("The link is on its way.")).isVisible();
+
+        page.navigate(address + "/claim?token=of-the-link");
+        assertThat(page.getByLabel("I agree to receive advertising")).not().isChecked();
+        page.getByLabel("New password").fill(FakeShop.PASSWORD);
+        button(page, "Save and sign in").click();
+
+        assertThat(link(page, "Kim Seoyeon")).isVisible();
+        assertThat(shop.customers.changes)
+                .satisfiesExactly(
+                        it -> assertThat(it).contains("unsubscribe?token=of-the-mail"),
+                        it -> assertThat(it).contains("customerId=" + FakeCustomers.KIM),
+                        it -> assertThat(it).contains("token=of-the-link", "advertising=false"));
+    }
+}

@@ -1,0 +1,52 @@
+package com.winemall.product.catalogue;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
+import com.winemall.product.stock.ProductEvents;
+import com.winemall.starter.outbox.Outbox;
+import com.winemall.starter.timer.DueRows;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Tells order-service which wines are sold in cases. A timer does this, so that it makes no
+/// difference whether the size came from a form, from a file, or from an earlier version of this
+/// service.
+@Component
+class PackSizeAnnouncer implements DueRows {
+
+    private final JdbcClient jdbc;
+    private final Outbox outbox;
+
+    PackSizeAnnouncer(JdbcClient jdbc, Outbox outbox) {
+        this.jdbc = jdbc;
+        this.outbox = outbox;
+    }
+
+    @Override
+    public String timerName() {
+        return "pack-sizes";
+    }
+
+    @Override
+    public int handleDue(int max) {
+        var events =
+                jdbc.sql(
+                                """
+                                update product
+                                set announced_pack_size = pack_size, pack_size_version = pack_size_version + 1
+                                where id in (select id from product where pack_size <> announced_pack_size
+                                             limit :max for no key update skip locked)
+                                returning id, pack_size_version, pack_size
+                                """)
+                        .param("max", max)
+                        .query((row, _) ->
+                                new PackSizeChanged(
+                                        new ProductId(row.getObject("id", UUID.class)),
+                                        row.getLong("pack_size_version"),
+                                        row.getInt("pack_size")))
+                        .list();
+        outbox.add(events.stream().map(ProductEvents::outgoing).toList());
+        return events.size();
+    }
+}

@@ -1,0 +1,42 @@
+package com.winemall.product.catalogue;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.product.ProductProblem;
+import java.time.Clock;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Tells notification-service what reminders and announcements say about a wine (ADR 67). The path
+/// has no route from outside, and it also answers in a shop that shows its wines only to adults.
+@RestController
+class WineLookupController {
+
+    private final ProductQueries queries;
+    private final Clock clock;
+
+    WineLookupController(ProductQueries queries, Clock clock) {
+        this.queries = queries;
+        this.clock = clock;
+    }
+
+    @GetMapping("/lookups/wines/{id}")
+    WineLookup one(@PathVariable UUID id) {
+        var wine =
+                queries.find(new ProductId(id), clock.instant())
+                        .orElseThrow(() -> ProductProblem.notFound(id));
+        return new WineLookup(
+                wine.id(),
+                LocalizedText.of(wine.title(), wine.titleKo()),
+                wine.price(),
+                wine.packSize(),
+                wine.forSale());
+    }
+
+    /// @param price of one unit in minor units
+    /// @param packSize the bottles in one unit
+    record WineLookup(
+            ProductId id, LocalizedText title, long price, int packSize, boolean forSale) {}
+}

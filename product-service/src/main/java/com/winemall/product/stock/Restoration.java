@@ -1,0 +1,162 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.product.stock.Hold.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Carries out one [RestoreStock]. The order was paid, so it gets its units ahead of the queue.
+final class Restoration {
+
+    private final RestoreStock command;
+    private final Instant now;
+    private final Map<ProductId, Stock> stocks;
+    private final Allotments allotments;
+    private final OrderHolds holds;
+    private final Returns returns;
+    private final List<Movement> movements;
+    private final List<OrderLine> sold = new ArrayList<>();
+    private final List<OrderLine> takenBack = new ArrayList<>();
+    private final List<OrderLine> missing = new ArrayList<>();
+    private final List<OrderLine> givenUp = new ArrayList<>();
+    private boolean restocked = true;
+
+    Restoration(
+            RestoreStock command,
+            Instant now,
+            Map<ProductId, Stock> stocks,
+            Allotments allotments,
+            OrderHolds holds,
+            Returns returns,
+            List<Movement> movements) {
+        this.command = command;
+        this.now = now;
+        this.stocks = stocks;
+        this.allotments = allotments;
+        this.holds = holds;
+        this.returns = returns;
+        this.movements = movements;
+    }
+
+    RestoreStock.Outcome run() {
+        command.lines().forEach(this::restore);
+        return new RestoreStock.Outcome(sold, takenBack, missing, givenUp, restocked);
+    }
+
+    private void restore(ReducedLine line) {
+        var stock = stocks.get(line.productId());
+        var hold = holds.of(command.orderId(), line.productId());
+        if (stock == null) {
+            note(missing, line, line.quantity());
+        } else if (hold == null) {
+            sellAnew(stock, line);
+        } else {
+            switch (hold.state()) {
+                case State.Committed before -> compare(hold, before, line);
+                case State.Returned _ -> note(givenUp, line, line.quantity());
+                case State.Held _ -> {
+                    holds.put(hold.to(new State.Released()));
+                    returns.giveBack(hold, hold.quantity());
+                    sellAnew(stock, line);
+                }
+                case State.Waiting _ -> {
+                    stock.leaveQueue(hold);
+                    holds.put(hold.to(new State.Released()));
+                    sellAnew(stock, line);
+                }
+                case State.Refused _, State.Released _, State.Expired _ -> sellAnew(stock, line);
+            }
+        }
+    }
+
+    private void compare(Hold hold, State.Committed before, ReducedLine line) {
+        int surplus = hold.quantity() - before.givenBack() - before.writtenOff() - line.quantity();
+        if (surplus > 0) {
+            var id = new CommandId(command.orderId() + "/repair/" + line.quantity());
+            returns.reduce(new ReduceStock(id, command.orderId(), 0, List.of(line)));
+            note(takenBack, line, surplus);
+        } else if (surplus < 0) {
+            restocked &= before.writtenOff() <= line.writtenOff();
+            note(givenUp, line, -surplus);
+        }
+    }
+
+    /// Units that the order has written off have left the stock, too.
+    private void sellAnew(Stock stock, ReducedLine line) {
+        int units = line.quantity() + line.writtenOff();
+        if (units == 0) {
+            return;
+        }
+        for (var other : command.displaced()) {
+            var theirs = holds.of(other, stock.productId());
+            if (theirs != null && available(stock) < units) {
+                displace(stock, theirs);
+            }
+        }
+        if (available(stock) < units) {
+            note(missing, line, units - available(stock));
+            return;
+        }
+        EventId sale = inAllotment(stock) >= units ? command.eventId() : null;
+        if (sale == null) {
+            stock.holdForQueue(units);
+        } else {
+            allotments.draw(sale, units);
+        }
+        stock.sell(units);
+        var hold =
+                new Hold(
+                        command.orderId(),
+                        stock.productId(),
+                        new CommandId(command.orderId() + "/repair"),
+                        command.customerId(),
+                        sale,
+                        units,
+                        stock.title(),
+                        stock.price(),
+                        false,
+                        new State.Committed(now, 0, line.writtenOff()));
+        holds.put(hold);
+        movements.add(Movement.of(hold, Movement.Kind.SOLD, -units));
+        note(sold, line, units);
+    }
+
+    /// Unlike [Returns], this does not serve the queue, which would take the units.
+    private void displace(Stock stock, Hold hold) {
+        if (hold.state() instanceof State.Held) {
+            holds.put(hold.to(new State.Released()));
+            returns.giveBack(hold, hold.quantity());
+        } else if (hold.state() instanceof State.Committed(_, int givenBack, int writtenOff)
+                && hold.quantity() > givenBack + writtenOff) {
+            int units = hold.quantity() - givenBack - writtenOff;
+            holds.put(hold.to(new State.Returned(writtenOff)));
+            stock.takeBack(units);
+            movements.add(Movement.of(hold, Movement.Kind.RETURNED, units));
+            returns.giveBack(hold, units);
+        }
+    }
+
+    /// All units of a hold come from one place: the order's sale, or else the shelf.
+    private int available(Stock stock) {
+        return Math.max(inAllotment(stock), stock.free());
+    }
+
+    private int inAllotment(Stock stock) {
+        return command.eventId() == null
+                ? 0
+                : allotments.left(command.eventId(), stock.productId());
+    }
+
+    private static void note(List<OrderLine> list, ReducedLine line, int units) {
+        if (units > 0) {
+            list.add(new OrderLine(line.productId(), units));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ReducedLine;
+import java.time.Clock;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Restores the stock of a paid order, for all its lines or for none.
+@Component
+public class RestoreStockHandler {
+
+    private final Stocks stocks;
+    private final StockChanges changes;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    RestoreStockHandler(
+            Stocks stocks, StockChanges changes, TransactionOperations transaction, Clock clock) {
+        this.stocks = stocks;
+        this.changes = changes;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /// @param isPreview whether to store nothing
+    public RestoreStock.Outcome handle(RestoreStock command, boolean isPreview) {
+        Set<OrderId> orders = new HashSet<>(command.displaced());
+        orders.add(command.orderId());
+        var products =
+                command.lines().stream().map(ReducedLine::productId).collect(Collectors.toSet());
+        var sales = Stream.ofNullable(command.eventId()).collect(Collectors.toSet());
+        return transaction.execute(status -> {
+            var batch = stocks.load(products, orders, sales, clock.instant());
+            var outcome = batch.handle(command);
+            if (isPreview || !outcome.isComplete()) {
+                // Loading has ended the expired holds, which is valid only with the rest.
+                status.setRollbackOnly();
+            } else {
+                changes.store(batch);
+            }
+            return outcome;
+        });
+    }
+}

@@ -1,0 +1,244 @@
+package com.winemall.product;
+
+import static com.winemall.product.WineImports.counts;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.test.ServiceTest;
+import com.winemall.test.TestTokens;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import tools.jackson.databind.JsonNode;
+
+/// The console's import of wines, which runs in the background.
+@ServiceTest
+@Tag("slow")
+class ImportJobsIT {
+
+    private static final int TWO_BATCHES = 201;
+
+    private final String producer = "Domaine " + UUID.randomUUID();
+    private final WineImports imports;
+    private final Wines wines;
+    private final JdbcClient jdbc;
+    private final DataSource database;
+
+    ImportJobsIT(JdbcClient jdbc, DataSource database, @LocalServerPort int port) {
+        this.jdbc = jdbc;
+        this.database = database;
+        this.imports = new WineImports(port);
+        this.wines =
+                new Wines(
+                        RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build(),
+                        TestTokens.admin(new CustomerId(UUID.randomUUID())));
+    }
+
+    @Test
+    void the_next_vintage_gets_its_own_bottles_and_faulty_rows_are_explained() {
+        var sku = UUID.randomUUID().toString();
+        var old =
+                wines.add(
+                        Map.of(
+                                "name",
+                                "Merle",
+                                "producer",
+                                producer,
+                                "vintage",
+                                2019,
+                                "sku",
+                                sku,
+                                "initialStock",
+                                4));
+        var file =
+                "Item number,Wine,Year,Price,Qty\n%s,Merle,2020,\"39,000\",60\nX,Second,soon,1000,1"
+                        .formatted(sku)
+                        .getBytes(UTF_8);
+
+        assertThat(counts(imports.answer("/preview", file))).isEqualTo("1 0 0 1");
+        assertThat(stocks()).containsExactly("2019 4");
+        var id = imports.start("", file);
+
+        assertThat(counts(imports.awaitEnd(id))).isEqualTo("1 0 0 1");
+        assertThat(stocks()).containsExactly("2019 4", "2020 60");
+        assertThat(wines.get(old).path("price").asLong()).isEqualTo(45_000);
+        assertThat(imports.get("/jobs/" + id + "/remarks").findValuesAsString("code"))
+                .containsExactly("NEW_NUMBER", "INVALID", "MISSING", "MISSING");
+        assertThat(counts(imports.awaitEnd(imports.start("", file)))).isEqualTo("0 0 1 1");
+    }
+
+    @Test
+    void chosen_columns_are_remembered_and_values_for_the_whole_file_complete_the_rows() {
+        var file =
+                "%s,Was,Wieviel\nMerle,%s,12000"
+                        .formatted(UUID.randomUUID() + "x", producer)
+                        .getBytes(UTF_8);
+
+        imports.post("/preview", file).expectStatus().isBadRequest();
+        imports.post("/jobs?columns=name:1,price:3&pricefactor=2", file)
+                .expectStatus()
+                .isBadRequest();
+        imports.awaitEnd(
+                imports.start(
+                        "?titleRow=1&columns=name:1,producer:2,price:3&type=RED&country=Chile&initialStock=6",
+                        file));
+
+        assertThat(stocks()).containsExactly("6");
+        assertThat(imports.answer("/columns", file).path("remembered").asBoolean()).isTrue();
+    }
+
+    @Test
+    void an_import_that_loses_its_connection_goes_on_and_a_second_one_has_to_wait()
+            throws Exception {
+        var file = list(TWO_BATCHES);
+        String id;
+
+        try (var _ = stockLedgerLocked()) {
+            id = imports.start("", file);
+            int writer = awaitBlockedWriter();
+            imports.post("/jobs", file)
+                    .expectStatus()
+                    .isEqualTo(409)
+                    .expectBody()
+                    .jsonPath("$.code")
+                    .isEqualTo("IMPORT_RUNNING");
+            jdbc.sql("select pg_terminate_backend(?)").param(writer).query().listOfRows();
+        }
+
+        assertThat(counts(imports.awaitEnd(id))).isEqualTo("201 0 0 0");
+        assertThat(stocks()).hasSize(201).containsOnly("3");
+    }
+
+    @Test
+    void a_stopped_import_keeps_what_it_has_stored_and_the_same_file_completes_it()
+            throws Exception {
+        var file = list(TWO_BATCHES);
+        CompletableFuture<JsonNode> stopped;
+
+        try (var _ = stockLedgerLocked()) {
+            var id = imports.start("", file);
+            awaitBlockedWriter();
+            stopped =
+                    CompletableFuture.supplyAsync(
+                            () -> imports.answer("/jobs/" + id + "/cancellation", new byte[0]),
+                            Thread::startVirtualThread);
+            await().until(() -> blocked("%CANCELLED%").isPresent());
+        }
+
+        assertThat(stopped.get().path("status").asString()).isEqualTo("CANCELLED");
+        assertThat(counts(stopped.get())).isEqualTo("200 0 0 0");
+        assertThat(counts(imports.awaitEnd(imports.start("", file)))).isEqualTo("1 0 200 0");
+    }
+
+    @Test
+    void a_wine_that_is_deleted_during_the_import_is_named() throws Exception {
+        var wine = wines.add(Map.of("producer", producer));
+        String id;
+
+        try (var connection = database.getConnection();
+                var statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            for (var table : List.of("search_term", "stock_movement", "stock")) {
+                statement.execute("delete from %s where product_id = '%s'".formatted(table, wine));
+            }
+            statement.execute("delete from product where id = '%s'".formatted(wine));
+            id = imports.start("", "id,price\n%s,1234".formatted(wine).getBytes(UTF_8));
+            connection.commit();
+        }
+
+        assertThat(counts(imports.awaitEnd(id))).isEqualTo("0 0 0 1");
+        assertThat(imports.get("/jobs/" + id + "/remarks").findValuesAsString("code"))
+                .containsExactly("CHANGED_MEANWHILE");
+    }
+
+    @Test
+    void the_shops_own_file_comes_back_unchanged_whatever_the_merchant_has_entered() {
+        wines.add(
+                Map.of(
+                        "name",
+                        "NA 2019",
+                        "producer",
+                        producer,
+                        "country",
+                        "Ranska",
+                        "region",
+                        "Unknown",
+                        "grapes",
+                        List.of("Syrah/Shiraz 80%"),
+                        "barcode",
+                        "036000291452",
+                        "description",
+                        "<b>Plum</b>",
+                        "price",
+                        39_000));
+        var lines = new String(imports.export(), UTF_8).split("\r\n");
+        var mine =
+                lines[0]
+                        + "\r\n"
+                        + Stream.of(lines)
+                                .filter(line -> line.contains(producer))
+                                .findFirst()
+                                .orElseThrow();
+
+        var preview = imports.answer("/preview", mine.getBytes(UTF_8));
+
+        assertThat(counts(preview)).isEqualTo("0 0 1 0");
+        assertThat(preview.path("remarked")).isEmpty();
+    }
+
+    private byte[] list(int rows) {
+        return IntStream.range(0, rows)
+                .mapToObj(row -> "Cuvée %d,%s,Red,France,9000,3".formatted(row, producer))
+                .collect(Collectors.joining("\n", "name,producer,type,country,price,stock\n", ""))
+                .getBytes(UTF_8);
+    }
+
+    /// Makes an import wait in the middle of a batch, after it has written the batch's products.
+    private Connection stockLedgerLocked() throws SQLException {
+        var connection = database.getConnection();
+        connection.setAutoCommit(false);
+        try (var statement = connection.createStatement()) {
+            statement.execute("lock table stock_movement in share mode");
+        }
+        return connection;
+    }
+
+    private int awaitBlockedWriter() {
+        return await().until(() -> blocked("%INITIAL%"), Optional::isPresent).orElseThrow();
+    }
+
+    private Optional<Integer> blocked(String statement) {
+        return jdbc.sql(
+                        "select pid from pg_stat_activity where wait_event_type = 'Lock' and query like ?")
+                .param(statement)
+                .query(Integer.class)
+                .optional();
+    }
+
+    /// Returns the vintage and the bottles of each wine of this test.
+    private List<String> stocks() {
+        return jdbc.sql(
+                        """
+                        select concat_ws(' ', vintage, on_hand) from product join stock on product_id = id
+                        where producer = ? order by vintage
+                        """)
+                .param(producer)
+                .query(String.class)
+                .list();
+    }
+}

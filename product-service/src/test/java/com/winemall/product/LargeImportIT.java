@@ -1,0 +1,158 @@
+package com.winemall.product;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.reply.StockReply.StockCommitted;
+import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.test.ServiceTest;
+import com.winemall.test.TestTokens;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// A list of 20,000 wines while the shop sells. The target is a minute on two cores.
+@ServiceTest
+@Tag("nightly")
+@Tag("timing")
+class LargeImportIT {
+
+    private static final Logger log = LoggerFactory.getLogger(LargeImportIT.class);
+
+    private static final int ROWS = 20_000;
+    private static final Duration TARGET = Duration.ofMinutes(1);
+    private static final List<String> ORIGINS =
+            List.of(
+                    "France,Bourgogne,Pinot Noir",
+                    "Italy,Piemonte,\"Nebbiolo, Barbera 20%\"",
+                    "칠레,마이포,까베르네 소비뇽");
+
+    private final String producer = "Domaine " + UUID.randomUUID().toString().substring(0, 8);
+    private final WineImports imports;
+    private final Wines wines;
+    private final StockCommandHandler commands;
+    private final JdbcClient jdbc;
+    private final TransactionOperations transaction;
+
+    LargeImportIT(
+            StockCommandHandler commands,
+            JdbcClient jdbc,
+            TransactionOperations transaction,
+            @LocalServerPort int port) {
+        this.commands = commands;
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+        this.imports = new WineImports(port);
+        this.wines =
+                new Wines(
+                        RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build(),
+                        TestTokens.admin(new CustomerId(UUID.randomUUID())));
+    }
+
+    /// Other tests share the database, and would wait for the search terms of these wines.
+    @AfterEach
+    void removeWines() {
+        var mine = "select id from product where producer like '%s%%'".formatted(producer);
+        transaction.executeWithoutResult(_ -> {
+            jdbc.sql(mine + " order by id for update").query().listOfRows();
+            for (var table : List.of("search_term", "former_price", "stock_movement", "stock")) {
+                jdbc.sql("delete from %s where product_id in (%s)".formatted(table, mine)).update();
+            }
+            jdbc.sql("delete from product where id in (%s)".formatted(mine)).update();
+        });
+    }
+
+    @Test
+    void twenty_thousand_wines_are_added_repriced_and_sent_back_within_a_minute_each() {
+        var onSale = wines.add(1_000_000);
+
+        assertThat(importWhileSelling("added", list(39_000), onSale)).isEqualTo(ROWS + " 0 0 0");
+        assertThat(importWhileSelling("repriced", list(41_000), onSale))
+                .isEqualTo("0 " + ROWS + " 0 0");
+        assertThat(importWhileSelling("sent back", imports.export(), onSale))
+                .matches("0 0 2\\d{4} 0");
+
+        assertThat(
+                        jdbc.sql(
+                                        "select sum(on_hand) from stock join product on id = product_id where producer like ?")
+                                .param(producer + "%")
+                                .query(Long.class)
+                                .single())
+                .isEqualTo(6L * ROWS);
+    }
+
+    /// Sells a bottle ten times a second until the import has ended.
+    private String importWhileSelling(String what, byte[] file, ProductId onSale) {
+        long begun = System.nanoTime();
+        var job =
+                CompletableFuture.supplyAsync(
+                        () -> imports.awaitEnd(imports.start("", file)),
+                        Thread::startVirtualThread);
+        List<Duration> sales = new ArrayList<>();
+        await().atMost(TARGET.plusSeconds(15))
+                .until(() -> {
+                    sales.add(sell(onSale));
+                    return job.isDone();
+                });
+        var taken = Duration.ofNanos(System.nanoTime() - begun);
+        log.atInfo()
+                .addKeyValue("taken", taken)
+                .addKeyValue("sales", sales.size())
+                .addKeyValue("slowestSale", Collections.max(sales))
+                .log("large list " + what);
+        assertThat(taken).as(what).isLessThan(TARGET);
+        assertThat(Collections.max(sales)).as("slowest sale").isLessThan(Duration.ofSeconds(3));
+        return WineImports.counts(job.join());
+    }
+
+    private Duration sell(ProductId wine) {
+        long begun = System.nanoTime();
+        var order = new OrderId(UUID.randomUUID());
+        var line = new OrderLine(wine, 1);
+        commands.handle(List.of(Asked.reserve(order, null, line)));
+        assertThat(commands.handle(List.of(Asked.commit(order, line))).getFirst().message())
+                .isInstanceOf(StockCommitted.class);
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
+
+    private byte[] list(int price) {
+        return IntStream.range(0, ROWS)
+                .mapToObj(row ->
+                        "%s-%d,Clos du Merle Cuvée %d %d,%s %d,Red Wine,%s,75cl,13.5%%,\"%,d\",6병,Dark plums and a long finish."
+                                .formatted(
+                                        producer,
+                                        row,
+                                        10_000 + row,
+                                        2000 + row % 25,
+                                        producer,
+                                        row % 900,
+                                        ORIGINS.get(row % ORIGINS.size()),
+                                        price))
+                .collect(
+                        Collectors.joining(
+                                "\n",
+                                "SKU,Title,Vendor,Type,Country,Region,Grapes,Size,Alcohol,Price,Stock,Description\n",
+                                ""))
+                .getBytes(UTF_8);
+    }
+}

@@ -1,0 +1,108 @@
+package com.winemall.product.stock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.product.StockCommand;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The stock of a paid order is restored. The wine had three bottles.
+class RestorationTest {
+
+    private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    private static final ProductId WINE = new ProductId(new UUID(0, 1));
+    private static final OrderId ORDER = new OrderId(new UUID(1, 1));
+    private static final OrderId LATER = new OrderId(new UUID(1, 2));
+    private static final OrderLine TWO = new OrderLine(WINE, 2);
+
+    private final RememberedStocks stocks = new RememberedStocks();
+
+    @BeforeEach
+    void stock() {
+        stocks.put(WINE, 3);
+    }
+
+    @Test
+    void a_sale_that_was_lost_is_made_once_more_and_only_once() {
+        assertThat(restore(2).sold()).containsExactly(TWO);
+        assertThat(restore(2).sold()).isEmpty();
+        assertStock(1);
+
+        handle(Asked.takeBack(ORDER, TWO));
+
+        assertStock(3);
+    }
+
+    @Test
+    void a_hold_whose_commit_was_lost_is_sold() {
+        handle(Asked.reserve(ORDER, null, TWO));
+
+        assertThat(restore(2).sold()).containsExactly(TWO);
+
+        assertStock(1);
+    }
+
+    @Test
+    void bottles_that_were_sold_again_come_from_the_later_buyer_whose_return_then_does_nothing() {
+        sell(LATER);
+
+        assertThat(restore(2).missing()).containsExactly(new OrderLine(WINE, 1));
+        assertThat(restore(2, LATER).sold()).containsExactly(TWO);
+        handle(Asked.takeBack(LATER, TWO));
+
+        assertStock(1);
+    }
+
+    @Test
+    void a_reduction_that_one_side_has_lost_is_made_or_reported() {
+        var one = new OrderLine(WINE, 1);
+        sell(ORDER);
+
+        assertThat(restore(1).takenBack()).containsExactly(one);
+        assertThat(restore(2).givenUp()).containsExactly(one);
+
+        assertStock(2);
+    }
+
+    private void sell(OrderId order) {
+        handle(Asked.reserve(order, null, TWO));
+        handle(Asked.commit(order, TWO));
+    }
+
+    private void assertStock(int bottles) {
+        assertThat(stocks.stock(WINE).onHand()).isEqualTo(bottles);
+        assertThat(stocks.stock(WINE).available()).isEqualTo(bottles);
+    }
+
+    private RestoreStock.Outcome restore(int quantity, OrderId... displaced) {
+        var command =
+                new RestoreStock(
+                        ORDER,
+                        new CustomerId(new UUID(2, 1)),
+                        null,
+                        List.of(new ReducedLine(WINE, quantity, 0)),
+                        Set.of(displaced));
+        var outcome = new AtomicReference<RestoreStock.Outcome>();
+        stocks.inOneTransaction(
+                NOON,
+                batch -> {
+                    outcome.set(batch.handle(command));
+                    return List.of();
+                });
+        return outcome.get();
+    }
+
+    private void handle(StockCommand command) {
+        stocks.inOneTransaction(NOON, batch -> List.of(batch.handle(command)));
+    }
+}

@@ -1,0 +1,27 @@
+package com.winemall.simulation;
+
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Something that a customer, a member of staff, a bank or time can do in a [History].
+///
+/// To add one, write a method that takes a [Turn], and list it in [CustomerActions], [StaffActions]
+/// or [CalendarActions]. The method calls a real rule. If the rule agrees, the method tells what
+/// happened, and writes it into the [OrderNotes]. The [MerchantLaws] are checked after each action.
+///
+/// @param weight how often it is drawn, compared with the others
+/// @param suits the orders for which it makes sense; it is now and then tried on others, too. It is
+///   null if the action is not about an existing order
+record Action(String name, int weight, Predicate<Order> suits, Consumer<Turn> play) {
+
+    Action(String name, int weight, Consumer<Turn> play) {
+        this(name, weight, null, play);
+    }
+
+    static Predicate<Order> in(OrderStatus... statuses) {
+        return order -> List.of(statuses).contains(order.status());
+    }
+}

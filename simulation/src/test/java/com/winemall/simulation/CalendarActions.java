@@ -1,0 +1,134 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.orders.core.ClosedDays.Period;
+import com.winemall.order.sales.core.Safeguards;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// The passing of time in a [History], and what the merchant plans: holidays and sales.
+final class CalendarActions {
+
+    static final List<Action> ALL =
+            List.of(
+                    new Action("let days pass", 6, CalendarActions::letDaysPass),
+                    new Action("plan a holiday", 2, CalendarActions::planHoliday),
+                    new Action("end a holiday", 1, CalendarActions::endHoliday),
+                    new Action("plan a release", 2, turn -> planSale(turn, SaleKind.RELEASE)),
+                    new Action(
+                            "plan an allocation", 2, turn -> planSale(turn, SaleKind.ALLOCATION)),
+                    new Action("call a sale off", 1, CalendarActions::callSaleOff));
+
+    /// How long a sale lasts.
+    static final Duration TIME_TO_DECIDE = Duration.ofDays(7);
+
+    /// The timers run this often while days pass, and whenever a holiday begins or ends.
+    private static final Duration TICK = Duration.ofHours(12);
+
+    private CalendarActions() {}
+
+    private static void letDaysPass(Turn turn) {
+        var shop = turn.shop();
+        int days = turn.oneOf(List.of(1, 1, 2, 3, 5, 8, 15));
+        turn.tell(days == 1 ? "A day passes." : days + " days pass.");
+        var end = shop.now().plus(Duration.ofDays(days));
+        while (shop.now().isBefore(end)) {
+            var now = shop.now();
+            var next =
+                    Stream.concat(
+                                    Stream.of(end, now.plus(TICK)),
+                                    shop.holidays.stream()
+                                            .flatMap(it -> Stream.of(it.from(), it.until())))
+                            .filter(now::isBefore)
+                            .min(Comparator.naturalOrder())
+                            .orElseThrow();
+            turn.laws().timePasses(Duration.between(now, next));
+            shop.goTo(next);
+            shop.runTimers();
+            turn.laws().checkDeadlines();
+        }
+    }
+
+    /// A new holiday replaces the one that was planned before.
+    private static void planHoliday(Turn turn) {
+        int daysAhead = turn.oneOf(List.of(0, 0, 1, 3, 10));
+        int days = turn.oneOf(List.of(2, 5, 10, 21));
+        var from = turn.shop().now().plus(Duration.ofDays(daysAhead));
+        dropHoliday(turn.shop());
+        turn.shop().holidays.add(new Period(from, from.plus(Duration.ofDays(days))));
+        turn.tell(
+                "The merchant closes the shop for %d days, from day %d.",
+                days, turn.shop().day() + daysAhead);
+    }
+
+    private static void endHoliday(Turn turn) {
+        if (dropHoliday(turn.shop())) {
+            turn.tell("The merchant calls the rest of the holiday off.");
+        }
+    }
+
+    /// @return false if there is no present or planned holiday
+    private static boolean dropHoliday(SimulatedShop shop) {
+        if (shop.holidays.isEmpty() || !shop.holidays.getLast().until().isAfter(shop.now())) {
+            return false;
+        }
+        var from = shop.holidays.removeLast().from();
+        if (from.isBefore(shop.now())) {
+            shop.holidays.add(new Period(from, shop.now()));
+        }
+        return true;
+    }
+
+    private static void planSale(Turn turn, SaleKind kind) {
+        var shop = turn.shop();
+        if (shop.sales.containsKey(kind)) {
+            return;
+        }
+        boolean isRelease = kind == SaleKind.RELEASE;
+        int quantity = isRelease ? 3 : 7;
+        var sale =
+                shop.schedule(
+                        kind,
+                        new SalePlan(
+                                "Spring",
+                                Wine.MEURSAULT.id(),
+                                quantity,
+                                null,
+                                shop.now(),
+                                shop.now().plus(TIME_TO_DECIDE),
+                                isRelease ? 3 : 1,
+                                false,
+                                null,
+                                List.of(),
+                                null,
+                                Safeguards.NONE,
+                                null));
+        if (isRelease) {
+            turn.tell("The merchant opens a release of %d × Meursault for a week.", quantity);
+        } else {
+            var list = new LinkedHashMap<CustomerId, Integer>();
+            list.put(Customer.KIM.id(), 3);
+            list.put(Customer.LEE.id(), 3);
+            list.put(Customer.PARK.id(), 1);
+            shop.run(sale.change(it -> it.list().replace(list, StaffActions.STAFF)));
+            turn.tell(
+                    "The merchant offers shares of %d × Meursault to Kim, Lee and Park for a week.",
+                    quantity);
+        }
+    }
+
+    private static void callSaleOff(Turn turn) {
+        var kind = turn.oneOf(List.of(SaleKind.values()));
+        var sale = turn.shop().sales.get(kind);
+        if (sale != null && turn.chance(40)) {
+            turn.shop().run(sale.change(it -> it.cancel("Corked.")));
+            turn.tell("The merchant calls the %s off.", kind.name().toLowerCase(Locale.ROOT));
+        }
+    }
+}

@@ -1,0 +1,382 @@
+package com.winemall.simulation;
+
+import static com.winemall.order.orders.core.OrderStatus.COLLECTED;
+import static com.winemall.order.orders.core.OrderStatus.DELIVERED;
+import static com.winemall.order.orders.core.OrderStatus.NOTPAYED;
+import static com.winemall.order.orders.core.OrderStatus.PREPARING;
+import static com.winemall.order.orders.core.OrderStatus.READY;
+import static com.winemall.order.orders.core.OrderStatus.SHIPPING;
+import static com.winemall.simulation.Action.in;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.ExtensionRules;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentHold;
+import com.winemall.order.orders.core.FulfilmentRules;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.ReduceOrder;
+import com.winemall.order.orders.core.Withdrawal;
+import com.winemall.order.orders.core.WithdrawalRules;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.simulation.SimulatedProvider.Card;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// What customers and their banks do in a [History].
+final class CustomerActions {
+
+    static final List<Action> ALL =
+            List.of(
+                    new Action("order", 6, CustomerActions::order),
+                    new Action("enter the release", 3, CustomerActions::enter),
+                    new Action("take a share", 3, CustomerActions::takeShare),
+                    new Action("wish for more", 1, CustomerActions::wish),
+                    new Action("delete the account", 1, CustomerActions::deleteAccount),
+                    withAccount("pay", 40, in(NOTPAYED), CustomerActions::pay),
+                    withAccount(
+                            "choose pick-up or delivery", 5, in(NOTPAYED), CustomerActions::choose),
+                    withAccount(
+                            "ask for more time to pay",
+                            2,
+                            in(NOTPAYED),
+                            CustomerActions::askForTime),
+                    withAccount("add to a box", 40, in(NOTPAYED), CustomerActions::addToBox),
+                    withAccount(
+                            "change the address", 1, in(PREPARING), CustomerActions::changeAddress),
+                    withAccount(
+                            "cancel bottles",
+                            8,
+                            in(NOTPAYED, PREPARING, READY),
+                            CustomerActions::cancel),
+                    withAccount(
+                            "announce a return",
+                            10,
+                            in(SHIPPING, DELIVERED, COLLECTED),
+                            CustomerActions::announceReturn),
+                    withAccount(
+                            "keep announced bottles",
+                            1,
+                            in(SHIPPING, DELIVERED, COLLECTED),
+                            CustomerActions::keepBottles),
+                    new Action(
+                            "dispute a payment",
+                            2,
+                            in(PREPARING, READY, SHIPPING, DELIVERED, COLLECTED),
+                            CustomerActions::dispute),
+                    new Action(
+                            "decide a dispute",
+                            5,
+                            order -> order.hold() == FulfilmentHold.DISPUTE,
+                            CustomerActions::decideDispute));
+
+    private static final Order.Cancellation BY_CUSTOMER =
+            new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null);
+
+    private CustomerActions() {}
+
+    private static Action withAccount(
+            String name, int weight, Predicate<Order> suits, Consumer<Turn> play) {
+        return new Action(
+                name,
+                weight,
+                suits,
+                turn -> {
+                    if (!turn.shop().formerCustomers.contains(turn.notes().customer)) {
+                        play.accept(turn);
+                    }
+                });
+    }
+
+    /// Chooses a customer who can order now. A holiday refuses all requests for new orders before
+    /// they reach a rule.
+    private static Optional<Customer> shopper(Turn turn) {
+        return Optional.of(turn.oneOf(List.of(Customer.values())))
+                .filter(it -> turn.shop().isOpen() && !turn.shop().formerCustomers.contains(it));
+    }
+
+    private static void order(Turn turn) {
+        var customer = shopper(turn).orElse(null);
+        if (customer == null) {
+            return;
+        }
+        var shop = turn.shop();
+        var bottles = Bottles.NONE;
+        for (int lines = turn.between(1, 3); lines > 0; lines--) {
+            bottles = bottles.with(turn.oneOf(List.of(Wine.values())), turn.between(1, 3));
+        }
+        var wanted = turn.oneOf(List.of(Coupon.values()));
+        var coupon = wanted.on(bottles) > 0 ? wanted : Coupon.NONE;
+        var staff =
+                turn.chance(20) ? new Order.Staff(StaffActions.STAFF_ID, StaffActions.STAFF) : null;
+        var way = turn.chance(65) ? SimulatedShop.DELIVERY : SimulatedShop.PICKUP;
+        var order =
+                Order.placed(
+                        shop.newOrderId(),
+                        customer.id(),
+                        bottles.lines().stream()
+                                .map(it -> LineItem.ordered(it.productId(), it.quantity(), null))
+                                .toList(),
+                        WhenOutOfStock.CANCEL,
+                        new Order.Checkout(
+                                coupon == Coupon.NONE ? null : shop.issue(coupon, customer),
+                                null,
+                                null,
+                                staff),
+                        way,
+                        shop.orders.times(),
+                        shop.now());
+        shop.run(shop.orders.place(order));
+        var notes = shop.notesOf(order.id());
+        notes.coupon = coupon;
+        turn.tell(
+                "%s orders %s%s, for %s and with %s. This is %s, and it costs %,d.",
+                customer,
+                bottles,
+                staff == null ? "" : " by phone",
+                wordFor(way),
+                coupon,
+                notes,
+                shop.orders.get(order.id()).total());
+    }
+
+    private static String wordFor(Fulfilment way) {
+        return way.type() == Fulfilment.Type.PICKUP ? "pick-up" : "delivery";
+    }
+
+    private static void enter(Turn turn) {
+        inSale(
+                turn,
+                SaleKind.RELEASE,
+                "enters the release",
+                (release, customer) ->
+                        release.pool
+                                .enter(customer.id(), turn.between(1, 3))
+                                .and(release.pool.write()));
+    }
+
+    private static void takeShare(Turn turn) {
+        inSale(
+                turn,
+                SaleKind.ALLOCATION,
+                "takes a share",
+                (allocation, customer) ->
+                        allocation.changeShare(
+                                customer.id(), it -> it.take(turn.between(1, 3), null)));
+    }
+
+    private static void inSale(
+            Turn turn,
+            SaleKind kind,
+            String what,
+            BiFunction<SimulatedSale, Customer, SimulatedService.Following> request) {
+        var shop = turn.shop();
+        var sale = shop.sales.get(kind);
+        var customer = shopper(turn).orElse(null);
+        if (sale == null || customer == null) {
+            return;
+        }
+        int before = shop.notes().size();
+        shop.run(request.apply(sale, customer));
+        if (shop.notes().size() > before) {
+            var notes = shop.notes().getLast();
+            turn.tell("%s %s, and gets %s. This is %s.", customer, what, notes.ordered, notes);
+        }
+    }
+
+    private static void wish(Turn turn) {
+        var allocation = turn.shop().sales.get(SaleKind.ALLOCATION);
+        var customer = shopper(turn).orElse(null);
+        if (allocation != null && customer != null) {
+            int units = turn.between(1, 4);
+            turn.shop()
+                    .run(
+                            allocation.changeShare(
+                                    customer.id(),
+                                    it -> {
+                                        if (it.wish(units).isEmpty()) {
+                                            turn.tell(
+                                                    "%s wishes for %d more of the allocation.",
+                                                    customer, units);
+                                        }
+                                    }));
+        }
+    }
+
+    private static void deleteAccount(Turn turn) {
+        var shop = turn.shop();
+        var customer = turn.oneOf(List.of(Customer.values()));
+        if (shop.formerCustomers.isEmpty()) {
+            shop.formerCustomers.add(customer);
+            turn.tell("%s deletes the account.", customer);
+            shop.notes().stream()
+                    .filter(it -> it.customer == customer)
+                    .forEach(it -> shop.run(shop.orders.change(it.id, LockedOrder::customerLeft)));
+        }
+    }
+
+    private static void pay(Turn turn) {
+        boolean wasUnpaid = turn.order().status() == NOTPAYED;
+        turn.shop()
+                .run(
+                        turn.shop()
+                                .orders
+                                .pay(turn.notes().id, turn.chance(10) ? Card.DECLINED : Card.OK));
+        if (wasUnpaid && turn.order().status() == PREPARING) {
+            turn.tell(
+                    "%s pays %,d for %s.",
+                    turn.notes().customer, turn.order().total(), turn.notes());
+        }
+    }
+
+    private static void choose(Turn turn) {
+        var way = turn.chance(65) ? SimulatedShop.DELIVERY : SimulatedShop.PICKUP;
+        if (turn.change(it -> it.fulfilment().choose(way))
+                instanceof FulfilmentRules.Outcome.Done) {
+            turn.tell("%s chooses %s for %s.", turn.notes().customer, wordFor(way), turn.notes());
+        }
+    }
+
+    private static void addToBox(Turn turn) {
+        var shop = turn.shop();
+        var notes = turn.notes();
+        var paid =
+                shop.notes().stream()
+                        .filter(it ->
+                                it.customer == notes.customer
+                                        && shop.orders.get(it.id).status() == PREPARING)
+                        .toList();
+        if (paid.isEmpty() || turn.order().isAddedToBox()) {
+            return;
+        }
+        var first = turn.oneOf(paid);
+        shop.run(shop.orders.addToBox(notes.id, first.id));
+        if (turn.order().isAddedToBox()) {
+            turn.tell("%s adds %s to the box of %s.", notes.customer, notes, first);
+        }
+    }
+
+    private static void askForTime(Turn turn) {
+        if (turn.change(it -> it.extension().request())
+                instanceof ExtensionRules.Outcome.Unanswered) {
+            turn.tell("%s asks for more time to pay %s.", turn.notes().customer, turn.notes());
+        }
+    }
+
+    private static void changeAddress(Turn turn) {
+        var wanted = SimulatedShop.DELIVERY.withNote("Ring " + turn.between(2, 9) + " times");
+        if (turn.change(it -> it.box().changeAddress(wanted, false))
+                instanceof FulfilmentRules.Outcome.Done) {
+            turn.tell("%s changes the address of %s.", turn.notes().customer, turn.notes());
+        }
+    }
+
+    private static void cancel(Turn turn) {
+        var notes = turn.notes();
+        var bottles = turn.someOf(notes.kept);
+        if (bottles.isEmpty() || turn.order().status().isEnded()) {
+            return;
+        }
+        long costBefore = turn.laws().cost(notes);
+        var outcome = turn.change(it -> it.reductions().cancel(bottles.lines(), BY_CUSTOMER));
+        if (outcome instanceof ReduceOrder.Outcome.Reduced || turn.order().status().isEnded()) {
+            turn.tell("%s cancels %s of %s.", notes.customer, bottles, notes);
+            notes.remove(bottles, true);
+            notes.announced = notes.announced.minus(bottles.among(notes.announced));
+            turn.laws().customerGaveUpBottles(notes, costBefore);
+        }
+    }
+
+    private static void announceReturn(Turn turn) {
+        var notes = turn.notes();
+        var atHome = notes.kept.minus(notes.announced);
+        if (atHome.isEmpty()) {
+            return;
+        }
+        var bottles = turn.someOfOneWine(atHome);
+        var line = bottles.lines().getFirst();
+        var outcome =
+                turn.change(it -> it.withdrawals().request(line.productId(), line.quantity()));
+        if (outcome instanceof WithdrawalRules.Outcome.Done) {
+            turn.tell("%s announces the return of %s of %s.", notes.customer, bottles, notes);
+            notes.announced = notes.announced.plus(bottles);
+        } else if (turn.order().status().hasLeft() && turn.order().replaces() == null) {
+            turn.tell(
+                    "%s wants to give back %s of %s, and is refused.",
+                    notes.customer, bottles, notes);
+            turn.laws().returnWasRefused(notes);
+        }
+    }
+
+    private static void keepBottles(Turn turn) {
+        var notes = turn.notes();
+        var open =
+                turn.shop().orders.withdrawalsOf(notes.id).stream()
+                        .filter(it -> it.status() == Withdrawal.Status.REQUESTED)
+                        .toList();
+        if (open.isEmpty()) {
+            return;
+        }
+        var withdrawal = turn.oneOf(open);
+        if (turn.change(it -> it.withdrawals().end(withdrawal.id()))
+                instanceof WithdrawalRules.Outcome.Done) {
+            var bottles = Bottles.of(Wine.of(withdrawal.productId()), withdrawal.quantity());
+            turn.tell("%s keeps %s of %s after all.", notes.customer, bottles, notes);
+            notes.announced = notes.announced.minus(bottles.among(notes.announced));
+        }
+    }
+
+    private static void dispute(Turn turn) {
+        var account = turn.shop().provider.accountOf(turn.notes().id);
+        long amount = account.captured - account.refunded;
+        if (account.dispute == null && amount > 0) {
+            turn.tell(
+                    "%s disputes the payment of %s at the bank.",
+                    turn.notes().customer, turn.notes());
+            report(
+                    turn,
+                    new Dispute(
+                            turn.notes().id.toString(),
+                            DisputeStatus.OPEN,
+                            amount,
+                            "fraudulent",
+                            null,
+                            turn.shop().now()));
+        }
+    }
+
+    private static void decideDispute(Turn turn) {
+        var open = turn.shop().provider.accountOf(turn.notes().id).dispute;
+        if (open != null && open.status() == DisputeStatus.OPEN) {
+            var decision = turn.chance(50) ? DisputeStatus.LOST : DisputeStatus.CLOSED;
+            turn.tell(
+                    "The bank decides the dispute of %s for the %s.",
+                    turn.notes(), decision == DisputeStatus.LOST ? "customer" : "shop");
+            report(
+                    turn,
+                    new Dispute(
+                            open.id(),
+                            decision,
+                            open.amount(),
+                            open.reason(),
+                            null,
+                            open.openedAt()));
+        }
+    }
+
+    /// As the provider's webhook does.
+    private static void report(Turn turn, Dispute dispute) {
+        var shop = turn.shop();
+        var id = turn.notes().id;
+        shop.provider.accountOf(id).dispute = dispute;
+        shop.run(shop.orders.change(id, it -> it.disputes().update(List.of(dispute))));
+        shop.orders.lookAtRefundsOf(id);
+    }
+}

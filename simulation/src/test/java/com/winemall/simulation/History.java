@@ -1,0 +1,199 @@
+package com.winemall.simulation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/// A sequence of actions in one [SimulatedShop], played until its end or until a law is broken.
+final class History {
+
+    static final List<Action> ACTIONS =
+            Stream.of(CustomerActions.ALL, StaffActions.ALL, CalendarActions.ALL)
+                    .flatMap(List::stream)
+                    .toList();
+
+    private static final int STEPS = 120;
+
+    /// An action is tried on any order in so many of a hundred cases, because rules have to refuse
+    /// what comes at the wrong time.
+    private static final int UNSUITED_PERCENT = 10;
+
+    /// How many other throws of its dice are tried for each step of a history that is shrunk.
+    private static final int THROWS = 30;
+
+    private final SimulatedShop shop = new SimulatedShop();
+    private final MerchantLaws laws = new MerchantLaws(shop);
+    private final List<Step> steps = new ArrayList<>();
+    private final List<String> story = new ArrayList<>();
+    private final Set<String> happened = new HashSet<>();
+    private final Map<OrderKey, OrderNotes> orders = new LinkedHashMap<>();
+    private RuntimeException failure;
+
+    private History() {}
+
+    /// Draws and plays a history. Each one favours some of the actions, so that rare combinations
+    /// are frequent in a few histories.
+    static History draw(long seed) {
+        var random = new Random(new SplittableRandom(seed).nextLong());
+        List<Action> urn = new ArrayList<>();
+        for (var action : ACTIONS) {
+            urn.addAll(
+                    Collections.nCopies(
+                            action.weight() * (random.nextInt(4) == 0 ? 5 : 1), action));
+        }
+        var history = new History();
+        while (history.steps.size() < STEPS && history.failure == null) {
+            history.stepFor(urn.get(random.nextInt(urn.size())), random).ifPresent(history::play);
+        }
+        return history;
+    }
+
+    /// @return empty if the action needs an order, and there is none for it
+    private Optional<Step> stepFor(Action action, Random random) {
+        if (action.suits() == null) {
+            return Optional.of(new Step(steps.size(), action, null, random.nextLong()));
+        }
+        boolean takesAny = random.nextInt(100) < UNSUITED_PERCENT;
+        var candidates =
+                orders.keySet().stream()
+                        .filter(key ->
+                                takesAny
+                                        || action.suits().test(shop.orders.get(orders.get(key).id)))
+                        .toList();
+        return candidates.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Step(
+                                steps.size(),
+                                action,
+                                candidates.get(random.nextInt(candidates.size())),
+                                random.nextLong()));
+    }
+
+    private static History replay(List<Step> steps) {
+        var history = new History();
+        for (var step : steps) {
+            if (history.failure == null
+                    && (step.order == null || history.orders.containsKey(step.order))) {
+                history.play(step);
+            }
+        }
+        return history;
+    }
+
+    private void play(Step step) {
+        steps.add(step);
+        int sentences = story.size();
+        try {
+            step.action
+                    .play()
+                    .accept(
+                            new Turn(
+                                    shop,
+                                    laws,
+                                    orders.get(step.order),
+                                    new Random(step.dice),
+                                    story));
+            shop.runTimers();
+            laws.check();
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+        if (story.size() > sentences) {
+            happened.add(step.action.name());
+        }
+        var all = shop.notes();
+        for (int index = 0; orders.size() < all.size(); index++) {
+            orders.put(new OrderKey(step.number, index), all.get(orders.size()));
+        }
+    }
+
+    /// Returns the names of the actions that have had an effect.
+    Set<String> happened() {
+        return happened;
+    }
+
+    /// Names the kind of fault that has ended this history. Returns empty if all laws hold.
+    Optional<String> fault() {
+        return Optional.ofNullable(failure)
+                .map(it ->
+                        it instanceof BrokenLaw broken ? broken.pattern : it.getClass().getName());
+    }
+
+    /// Returns a history with the same fault from which no step can be left out.
+    History shrunk() {
+        var best = this;
+        for (History before = null; best != before; ) {
+            before = best;
+            best = best.withFewerSteps().withSimplerSteps();
+        }
+        return best;
+    }
+
+    private History withFewerSteps() {
+        var best = this;
+        for (int count = steps.size() / 2; count > 0; count /= 2) {
+            for (int from = 0; from + count <= best.steps.size(); ) {
+                var fewer = new ArrayList<>(best.steps);
+                fewer.subList(from, from + count).clear();
+                var next = replay(fewer);
+                if (next.fault().equals(fault())) {
+                    best = next;
+                } else {
+                    from += count;
+                }
+            }
+        }
+        return best;
+    }
+
+    /// Throws the dice of each step again, and keeps a throw if it makes the story shorter.
+    private History withSimplerSteps() {
+        var best = this;
+        var random = new Random(0);
+        for (int index = 0; index < best.steps.size(); index++) {
+            for (int attempt = 0; attempt < THROWS && index < best.steps.size(); attempt++) {
+                var other = new ArrayList<>(best.steps);
+                var step = other.get(index);
+                other.set(index, new Step(step.number, step.action, step.order, random.nextLong()));
+                var next = replay(other);
+                if (next.fault().equals(fault()) && next.length() < best.length()) {
+                    best = next;
+                }
+            }
+        }
+        return best;
+    }
+
+    private int length() {
+        return story.stream().mapToInt(String::length).sum();
+    }
+
+    /// Tells what happened, and how the law was broken.
+    String story() {
+        var law = failure instanceof BrokenLaw broken ? broken.law : "No rule throws an exception.";
+        var instead =
+                failure instanceof BrokenLaw
+                        ? failure.getMessage()
+                        : failure + " at " + Stream.of(failure.getStackTrace()).limit(3).toList();
+        return law + "\n" + (String.join("\n", story) + "\nBut: " + instead).indent(2);
+    }
+
+    /// @param number stays the same when other steps are left out
+    /// @param order null if the action is about no order
+    /// @param dice the seed of all its details
+    private record Step(int number, Action action, OrderKey order, long dice) {}
+
+    /// Names an order by the step in which it appeared, so that the name outlasts shrinking.
+    ///
+    /// @param index among the orders of that step
+    private record OrderKey(int step, int index) {}
+}

@@ -1,0 +1,81 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Map;
+
+/// What has really happened to one order, as the people who did it would write it down. The
+/// [MerchantLaws] compare the shop with these notes.
+final class OrderNotes {
+
+    final OrderId id;
+    final Customer customer;
+    final Bottles ordered;
+    private final String name;
+
+    Coupon coupon = Coupon.NONE;
+
+    /// What the provider had refunded when the audit named the order. It is null unless the finding
+    /// is open.
+    Long refundedWhenNamed;
+
+    /// The bottles that were neither cancelled nor refunded.
+    Bottles kept;
+
+    /// The bottles that the shop, and not the customer, has taken out of the order.
+    Bottles takenOutByShop = Bottles.NONE;
+
+    /// The bottles that were refunded and are not for sale again.
+    Bottles notRestocked = Bottles.NONE;
+
+    /// The bottles whose return the customer has announced, and that are neither back nor refunded.
+    Bottles announced = Bottles.NONE;
+
+    /// The bottles whose return was refunded, and that are not back yet.
+    Bottles refundedInAdvance = Bottles.NONE;
+
+    /// What the printed slip says, or what is in the box. It is null until the cellar begins.
+    Bottles box;
+
+    /// All amounts that staff have refunded without taking bottles back.
+    long goodwill;
+
+    /// The part of the goodwill that was meant for one wine, or for the whole order and thus for
+    /// any.
+    final Map<Wine, Long> goodwillFor = new EnumMap<>(Wine.class);
+
+    /// What staff have chosen not to refund for bottles that they took back.
+    long deductions;
+
+    /// For how long the customer could act in each status of the order.
+    final Map<OrderStatus, Duration> timeToAct = new EnumMap<>(OrderStatus.class);
+
+    /// The last deadline that staff have promised, and the status for which they did.
+    final Map<OrderStatus, Instant> promisedUntil = new EnumMap<>(OrderStatus.class);
+
+    OrderNotes(String name, Order order) {
+        this.name = name;
+        this.id = order.id();
+        this.customer = Customer.of(order);
+        this.ordered = Bottles.in(order);
+        this.kept = ordered;
+    }
+
+    void remove(Bottles bottles, boolean areRestocked) {
+        kept = kept.minus(bottles);
+        notRestocked = areRestocked ? notRestocked : notRestocked.plus(bottles);
+    }
+
+    Duration timeToAct(OrderStatus status) {
+        return timeToAct.getOrDefault(status, Duration.ZERO);
+    }
+
+    @Override
+    public String toString() {
+        return "order " + name;
+    }
+}

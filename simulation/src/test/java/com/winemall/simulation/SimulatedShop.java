@@ -1,0 +1,225 @@
+package com.winemall.simulation;
+
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.EventId;
+import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.coupon.campaign.CouponTerms;
+import com.winemall.coupon.code.Code;
+import com.winemall.coupon.redemption.AssignedCoupon;
+import com.winemall.orchestrator.saga.ChargeSettings;
+import com.winemall.orchestrator.saga.Decider;
+import com.winemall.orchestrator.saga.SagaTimes;
+import com.winemall.order.orders.core.ClosedDays;
+import com.winemall.order.orders.core.ClosedDays.Period;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentSettings;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.sales.core.Leftover;
+import com.winemall.order.sales.core.LockedSale;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.TimesToPay;
+import com.winemall.settings.Vat;
+import com.winemall.simulation.SimulatedService.Following;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/// The shop in which a [History] takes place. It has the same simulated services as a [World], but
+/// none of them fails, and its time passes in days.
+final class SimulatedShop {
+
+    static final long DELIVERY_COST = 3_000;
+    static final long DELIVERY_FREE_FROM = 150_000;
+    static final Duration TIME_TO_COLLECT = Duration.ofDays(14);
+    static final Duration LONG_TIME_TO_PAY = Duration.ofDays(1);
+    static final ConsumerLaw LAW = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
+    static final Fulfilment PICKUP = Fulfilment.pickup(World.STORE.id());
+    static final Fulfilment DELIVERY = World.TO_ADDRESS;
+
+    private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
+    private static final int UNITS_IN_STOCK = 1_000;
+
+    /// All messages and calls that follow from one transaction are handled within this time.
+    private static final Duration MOMENT = Duration.ofSeconds(1);
+
+    private static final OrderSettings SETTINGS =
+            new OrderSettings(
+                    new OrderTimes(
+                            Duration.ofDays(7),
+                            Duration.ofSeconds(30),
+                            Duration.ofMinutes(10),
+                            Duration.ZERO),
+                    new TimesToPay(Duration.ofMinutes(5), LONG_TIME_TO_PAY),
+                    new FulfilmentSettings(
+                            true,
+                            true,
+                            TIME_TO_COLLECT,
+                            List.of(World.STORE),
+                            DELIVERY_COST,
+                            DELIVERY_FREE_FROM),
+                    World.SETTINGS.payments(),
+                    SimulatedProvider.WON,
+                    LAW,
+                    new Vat(null));
+
+    private final Network network =
+            new Network(new Random(0), START, Duration.ZERO, false, _ -> {});
+
+    final SimulatedStock stock = new SimulatedStock(network, Duration.ZERO);
+    final SimulatedProvider provider = new SimulatedProvider(network, false, _ -> {});
+    final SimulatedOrders orders =
+            new SimulatedOrders(network, Duration.ZERO, SETTINGS, provider, _ -> {});
+    final SimulatedCoupons coupons = new SimulatedCoupons(network);
+
+    /// A history has at most one sale of each kind.
+    final Map<SaleKind, SimulatedSale> sales = new EnumMap<>(SaleKind.class);
+
+    final Set<Customer> formerCustomers = EnumSet.noneOf(Customer.class);
+
+    /// The holidays that were really kept, and the one that is planned.
+    final List<Period> holidays = new ArrayList<>();
+
+    private final SimulatedOrchestrator orchestrator =
+            new SimulatedOrchestrator(
+                    network,
+                    Duration.ZERO,
+                    new Decider(
+                            new SagaTimes(Duration.ofSeconds(15)),
+                            new ChargeSettings(SETTINGS.payments().chargeMin())),
+                    stock,
+                    coupons,
+                    orders);
+
+    private final Map<OrderId, OrderNotes> notes = new LinkedHashMap<>();
+    private int ids;
+
+    SimulatedShop() {
+        for (var wine : Wine.values()) {
+            stock.add(wine.id(), wine.toString(), wine.price, UNITS_IN_STOCK);
+        }
+        stock.answersTo(orchestrator, new OrderReplies());
+        coupons.answersTo(orchestrator);
+        orders.tells(orchestrator, stock);
+        orders.follows(() ->
+                new ClosedDays(holidays.stream().filter(it -> !it.from().isAfter(now())).toList()));
+    }
+
+    OrderId newOrderId() {
+        return new OrderId(new UUID(1, ++ids));
+    }
+
+    CouponCode issue(Coupon coupon, Customer owner) {
+        var code = new Code("%016d".formatted(++ids));
+        coupons.add(
+                new AssignedCoupon(
+                        code,
+                        owner.id(),
+                        new CouponTerms(
+                                coupon.discount(),
+                                coupon.minimum,
+                                new CouponTerms.Validity(null, Instant.MAX))));
+        return code.readable();
+    }
+
+    SimulatedSale schedule(SaleKind kind, SalePlan plan) {
+        var planned =
+                Sale.planned(new EventId(new UUID(5, ++ids)), kind, plan, Leftover.FOR_SALE, now());
+        var sale = new SimulatedSale(network, orders, stock, planned, () -> {});
+        sales.put(kind, sale);
+        run(sale.change(LockedSale::schedule));
+        return sale;
+    }
+
+    <R> R change(OrderId id, Function<LockedOrder, R> rule) {
+        var result = new AtomicReference<R>();
+        run(orders.change(id, locked -> result.set(rule.apply(locked))));
+        return result.get();
+    }
+
+    /// Lets the services handle all that follows from a transaction.
+    void run(Following following) {
+        following.send(network, false);
+        goTo(now().plus(MOMENT));
+    }
+
+    /// Lets each timer do what is due.
+    void runTimers() {
+        if (!isOpen()) {
+            run(orders.tickHoliday());
+            sales.values().forEach(sale -> run(sale.change(LockedSale::skipClosedDays)));
+        }
+        for (var sale : sales.values()) {
+            run(sale.tick().and(sale.pool.write()));
+        }
+        run(orders.tick().and(orders.tickCalls()).and(stock.tick()));
+    }
+
+    void goTo(Instant time) {
+        network.at(time, () -> {});
+        network.runUntil(time);
+        for (var order : orders.all()) {
+            notes.computeIfAbsent(
+                    order.id(), _ -> new OrderNotes(Integer.toString(notes.size() + 1), order));
+        }
+    }
+
+    Instant now() {
+        return network.now();
+    }
+
+    long day() {
+        return Duration.between(START, now()).toDays() + 1;
+    }
+
+    boolean isOpen() {
+        return holidays.stream()
+                .noneMatch(it -> !now().isBefore(it.from()) && now().isBefore(it.until()));
+    }
+
+    /// Returns the notes of all orders, the oldest first.
+    List<OrderNotes> notes() {
+        return List.copyOf(notes.values());
+    }
+
+    OrderNotes notesOf(OrderId id) {
+        return notes.get(id);
+    }
+
+    /// Passes product-service's replies on to the order or the sale that has asked.
+    private final class OrderReplies implements SimulatedService {
+
+        @Override
+        public String name() {
+            return orders.name();
+        }
+
+        @Override
+        public Following handle(Message message) {
+            return message instanceof AllotmentReply reply
+                    ? sales.values().stream()
+                            .filter(it -> it.current().id().equals(reply.eventId()))
+                            .findAny()
+                            .orElseThrow()
+                            .handle(reply)
+                    : orders.handle(message);
+        }
+    }
+}

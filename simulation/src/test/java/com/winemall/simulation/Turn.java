@@ -1,0 +1,54 @@
+package com.winemall.simulation;
+
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.function.Function;
+
+/// What an [Action] is played with.
+///
+/// @param notes of the order that the action is about; null if it is about none
+/// @param dice decide all details, so that a turn can be played again
+record Turn(
+        SimulatedShop shop, MerchantLaws laws, OrderNotes notes, Random dice, List<String> story) {
+
+    Order order() {
+        return shop.orders.get(notes.id);
+    }
+
+    /// Applies a rule to the order, and lets all services finish what follows from it.
+    <R> R change(Function<LockedOrder, R> rule) {
+        return shop.change(notes.id, rule);
+    }
+
+    /// Adds a sentence to the story. An action that tells nothing counts as not having happened.
+    @SuppressWarnings("AnnotateFormatMethod")
+    void tell(String sentence, Object... values) {
+        story.add("Day " + shop.day() + ": " + String.format(Locale.ROOT, sentence, values));
+    }
+
+    boolean chance(int percent) {
+        return dice.nextInt(100) < percent;
+    }
+
+    /// Both bounds are inclusive.
+    int between(int min, int max) {
+        return dice.nextInt(min, max + 1);
+    }
+
+    <T> T oneOf(List<T> choices) {
+        return choices.get(dice.nextInt(choices.size()));
+    }
+
+    /// Chooses all of the bottles now and then, and mostly some of one wine.
+    Bottles someOf(Bottles all) {
+        return all.isEmpty() || chance(12) ? all : someOfOneWine(all);
+    }
+
+    Bottles someOfOneWine(Bottles all) {
+        var wine = oneOf(all.wines());
+        return Bottles.of(wine, between(1, all.count(wine)));
+    }
+}

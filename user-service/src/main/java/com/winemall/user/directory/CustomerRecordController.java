@@ -1,0 +1,150 @@
+package com.winemall.user.directory;
+
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.RetryLater;
+import com.winemall.user.UserProblem;
+import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.AdvertisingConsents;
+import com.winemall.user.member.ClaimAccountHandler;
+import com.winemall.user.member.LeaveHandler;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// What the merchant keeps about one customer, and what staff do on the customer's behalf.
+@RestController
+@RequestMapping("/api/users")
+@Transactional
+class CustomerRecordController {
+
+    private final Members members;
+    private final CustomerGroups groups;
+    private final AdvertisingConsents consents;
+    private final ClaimAccountHandler claimAccount;
+    private final LeaveHandler leave;
+
+    CustomerRecordController(
+            Members members,
+            CustomerGroups groups,
+            AdvertisingConsents consents,
+            ClaimAccountHandler claimAccount,
+            LeaveHandler leave) {
+        this.members = members;
+        this.groups = groups;
+        this.consents = consents;
+        this.claimAccount = claimAccount;
+        this.leave = leave;
+    }
+
+    /// A member's right of access includes what the merchant has noted about them.
+    @Operation(summary = "Get what the merchant keeps about the member")
+    @GetMapping("/me/record")
+    CustomerRecord ownRecord(Caller caller) {
+        return recordOf(members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new));
+    }
+
+    @Operation(summary = "Get what the merchant keeps about a customer")
+    @GetMapping("/{id}/record")
+    CustomerRecord customerRecord(@PathVariable UUID id) {
+        return recordOf(members.findOneById(id).orElseThrow(() -> notFound(id)));
+    }
+
+    @Operation(summary = "Replace the note about a customer")
+    @PutMapping("/{id}/note")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void changeNote(@PathVariable UUID id, @Valid @RequestBody CustomerNote body) {
+        var member = locked(id);
+        member.changeNote(body.note().isBlank() ? null : body.note().strip());
+        members.saveAndFlush(member);
+    }
+
+    /// For a customer who has told staff. Only customers themselves can give a consent.
+    @Operation(summary = "Withdraw a customer's consent to advertising")
+    @DeleteMapping("/{id}/advertising-consent")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void withdrawConsent(@PathVariable UUID id) {
+        consents.decide(locked(id), false, AdvertisingChoice.Source.STAFF);
+    }
+
+    @Operation(summary = "Send a customer the link that claims an imported account")
+    @PostMapping("/{id}/claim-links")
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    void sendClaimLink(@PathVariable UUID id) {
+        if (!claimAccount.sendLink(unclaimed(id))) {
+            throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, Duration.ofDays(1));
+        }
+    }
+
+    /// The owner of an unclaimed account cannot log in to delete it.
+    @Operation(summary = "Delete an imported account that has not been claimed")
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void deleteUnclaimed(@PathVariable UUID id) {
+        leave.delete(unclaimed(id));
+    }
+
+    private CustomerRecord recordOf(Member member) {
+        return new CustomerRecord(
+                groups.names(member.groups()),
+                member.note(),
+                member.importedAt(),
+                consents.history(member.id()));
+    }
+
+    private Member unclaimed(UUID id) {
+        var member = locked(id);
+        if (!member.isUnclaimed()) {
+            throw new ProblemException(
+                    UserProblem.ACCOUNT_CLAIMED,
+                    "This is possible only for an imported account that has not been claimed");
+        }
+        return member;
+    }
+
+    private Member locked(UUID id) {
+        return members.findLockedById(id).orElseThrow(() -> notFound(id));
+    }
+
+    private static ProblemException notFound(UUID id) {
+        return new ProblemException(CommonProblem.NOT_FOUND, "No member has the id " + id);
+    }
+
+    /// @param groups their names
+    /// @param advertising all decisions, the latest first
+    record CustomerRecord(
+            List<String> groups,
+            @Nullable String note,
+            @Nullable Instant importedAt,
+            List<AdvertisingChoice> advertising) {}
+
+    /// @param note empty to delete it
+    record CustomerNote(
+            @NotNull
+                    @Size(max = Member.NOTE_LENGTH_MAX)
+                    @Pattern(regexp = "[\\P{Cc}\\s]*", message = "must have no control characters")
+                    String note) {}
+}

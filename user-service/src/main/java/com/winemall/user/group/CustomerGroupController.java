@@ -1,0 +1,120 @@
+package com.winemall.user.group;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.UserProblem;
+import com.winemall.user.group.CustomerGroups.CustomerGroup;
+import com.winemall.user.member.PersonName;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/customer-groups")
+@Transactional
+class CustomerGroupController {
+
+    private final CustomerGroups groups;
+
+    CustomerGroupController(CustomerGroups groups) {
+        this.groups = groups;
+    }
+
+    @Operation(summary = "List the groups of customers")
+    @GetMapping
+    List<CustomerGroup> customerGroups() {
+        return groups.all();
+    }
+
+    @Operation(summary = "Create a group of customers")
+    @PostMapping
+    @ResponseStatus(HttpStatus.CREATED)
+    CustomerGroup createGroup(@Valid @RequestBody GroupName body) {
+        var name = body.name().strip();
+        groups.lock();
+        if (groups.named(name).isPresent()) {
+            throw nameTaken();
+        }
+        return new CustomerGroup(groups.create(name).value(), name, 0, 0);
+    }
+
+    @Operation(summary = "Rename a group of customers")
+    @PutMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void renameGroup(@PathVariable UUID id, @Valid @RequestBody GroupName body) {
+        var name = body.name().strip();
+        var group = lock(id);
+        if (groups.named(name).filter(other -> !other.equals(group)).isPresent()) {
+            throw nameTaken();
+        }
+        groups.rename(group, name);
+    }
+
+    @Operation(summary = "Delete a group of customers")
+    @DeleteMapping("/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void deleteGroup(@PathVariable UUID id) {
+        groups.delete(lock(id));
+    }
+
+    @Operation(summary = "List the customers in a group")
+    @GetMapping("/{id}/members")
+    List<CustomerGroups.GroupMember> groupMembers(@PathVariable UUID id) {
+        return groups.membersOf(existing(id));
+    }
+
+    @Operation(summary = "Add customers to a group, or remove them")
+    @PostMapping("/{id}/members")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void changeGroupMembers(@PathVariable UUID id, @Valid @RequestBody GroupChange body) {
+        var joining = Set.copyOf(Objects.requireNonNullElse(body.add(), List.<UUID>of()));
+        var leaving = Set.copyOf(Objects.requireNonNullElse(body.remove(), List.<UUID>of()));
+        if (!Collections.disjoint(joining, leaving)) {
+            throw ProblemException.invalid("remove", "must not have a customer who is also in add");
+        }
+        groups.changeMembers(lock(id), joining, leaving);
+    }
+
+    private CustomerGroupId lock(UUID id) {
+        groups.lock();
+        return existing(id);
+    }
+
+    private CustomerGroupId existing(UUID id) {
+        var group = new CustomerGroupId(id);
+        if (!groups.exists(group)) {
+            throw new ProblemException(CommonProblem.NOT_FOUND, "No group has the id " + id);
+        }
+        return group;
+    }
+
+    private static ProblemException nameTaken() {
+        return new ProblemException(UserProblem.GROUP_NAME_TAKEN, "Choose another name");
+    }
+
+    record GroupName(
+            @NotNull @PersonName @Size(max = CustomerGroups.NAME_LENGTH_MAX) String name) {}
+
+    record GroupChange(
+            @Nullable @Size(max = 1_000) List<@NotNull UUID> add,
+            @Nullable @Size(max = 1_000) List<@NotNull UUID> remove) {}
+}

@@ -1,0 +1,5 @@
+/// The merchant's groups of customers.
+@NullMarked
+package com.winemall.user.group;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,32 @@
+package com.winemall.user.identity;
+
+import com.winemall.settings.ProviderStatus;
+import com.winemall.settings.Providers;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import java.util.Optional;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The test of the age check in the checklist that opens the shop (ADR 62).
+@Tag(name = "Opening")
+@RestController
+class AgencyProbeController {
+
+    private final Optional<AdultCheck> agency;
+
+    AgencyProbeController(Optional<AdultCheck> agency) {
+        this.agency = agency;
+    }
+
+    @Operation(summary = "Ask the identification agency whether it accepts the shop's key")
+    @GetMapping("/api/opening/identification")
+    ProviderStatus askAgency() {
+        return agency.map(AdultCheck::probe)
+                .orElseGet(() ->
+                        new ProviderStatus(
+                                Providers.Identification.NONE.name(),
+                                ProviderStatus.State.NOT_SET_UP,
+                                null));
+    }
+}

@@ -1,0 +1,218 @@
+package com.winemall.user.imports;
+
+import com.winemall.spreadsheets.ImportField;
+import com.winemall.spreadsheets.ImportLayout;
+import com.winemall.spreadsheets.MappedFile;
+import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.Language;
+import com.winemall.user.member.PersonName;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the rows of a list of customers. The titles are those of the exports of Shopify, Cafe24
+/// and Mailchimp, and the usual ones of a merchant's own spreadsheet. Pure: no clock, no I/O.
+final class CustomerFile {
+
+    /// The date of joining is not among the titles of `consentAt`, because joining is no consent.
+    static final ImportLayout LAYOUT =
+            ImportLayout.of(
+                    "customers",
+                    ImportField.required(
+                                    "email",
+                                    "Email address",
+                                    "Customer email",
+                                    "이메일",
+                                    "이메일 주소",
+                                    "e메일",
+                                    "메일")
+                            .recognisedBy(EmailAddress::isValid),
+                    ImportField.optional(
+                            "name",
+                            "Full name",
+                            "Customer name",
+                            "First name",
+                            "Given name",
+                            "FNAME",
+                            "이름",
+                            "성명",
+                            "회원명",
+                            "고객명"),
+                    ImportField.optional("lastName", "Surname", "Family name", "LNAME", "성"),
+                    ImportField.optional("language", "Locale", "언어"),
+                    ImportField.optional("groups", "Group", "Tags", "그룹", "태그", "회원등급", "회원그룹"),
+                    ImportField.optional("note", "Notes", "Memo", "메모", "회원메모", "비고"),
+                    ImportField.optional(
+                            "consent",
+                            "Accepts Email Marketing",
+                            "Accepts Marketing",
+                            "Email marketing status",
+                            "Newsletter",
+                            "e메일 수신여부",
+                            "이메일 수신여부",
+                            "이메일 수신 동의",
+                            "메일 수신여부",
+                            "광고 수신 동의"),
+                    ImportField.optional(
+                            "consentAt",
+                            "OPTIN_TIME",
+                            "CONFIRM_TIME",
+                            "Consent date",
+                            "Opt-in date",
+                            "Email marketing consent updated at",
+                            "e메일 최근 수신 동의 일자",
+                            "이메일 수신 동의 일시",
+                            "이메일 수신 동의일",
+                            "수신 동의 일시",
+                            "수신 동의 일자",
+                            "수신 동의일"),
+                    ImportField.optional(
+                            "unsubscribedAt", "UNSUB_TIME", "CLEAN_TIME", "수신거부 일시", "수신거부일"));
+
+    private static final Set<String> YES =
+            Set.of(
+                    "yes",
+                    "y",
+                    "true",
+                    "t",
+                    "1",
+                    "o",
+                    "subscribed",
+                    "예",
+                    "동의",
+                    "동의함",
+                    "수신",
+                    "수신함",
+                    "수신동의",
+                    "수신허용");
+    private static final Set<String> NO =
+            Set.of(
+                    "no",
+                    "n",
+                    "false",
+                    "f",
+                    "0",
+                    "unsubscribed",
+                    "아니요",
+                    "아니오",
+                    "미동의",
+                    "동의안함",
+                    "거부",
+                    "수신거부",
+                    "수신안함");
+    private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}+");
+    private static final Pattern BETWEEN_GROUPS = Pattern.compile("[,;\"\\n]");
+
+    private final ZoneId zone;
+    private final Instant now;
+    private final ImportReport report;
+
+    /// @param zone of the dates in the file
+    /// @param report gets a remark for everything that cannot be read
+    CustomerFile(ZoneId zone, Instant now, ImportReport report) {
+        this.zone = zone;
+        this.now = now;
+        this.report = report;
+    }
+
+    /// Returns one row for each valid address.
+    List<CustomerRow> read(MappedFile file) {
+        Map<String, CustomerRow> byAddress = new LinkedHashMap<>();
+        for (var cells : file.rows()) {
+            if (!EmailAddress.isValid(cells.get("email"))) {
+                remark(Remark.NO_ADDRESS, cells);
+                continue;
+            }
+            var row = row(cells, file.has("consent"));
+            if (byAddress.containsKey(row.email().key())) {
+                remark(Remark.REPEATED, cells);
+            }
+            byAddress.merge(row.email().key(), row, CustomerRow::and);
+        }
+        return List.copyOf(byAddress.values());
+    }
+
+    private CustomerRow row(MappedFile.Row cells, boolean hasConsentColumn) {
+        var answer = cells.get("consent").toLowerCase(Locale.ROOT).replace(" ", "");
+        boolean refuses = NO.contains(answer) || !cells.get("unsubscribedAt").isEmpty();
+        boolean agrees =
+                !refuses
+                        && (hasConsentColumn
+                                ? YES.contains(answer)
+                                : !cells.get("consentAt").isEmpty());
+        return new CustomerRow(
+                cells.number(),
+                new EmailAddress(cells.get("email")),
+                name(cells),
+                language(cells.get("language")),
+                groups(cells),
+                cells.get("note"),
+                agrees ? consentAt(cells) : null,
+                refuses);
+    }
+
+    private @Nullable Instant consentAt(MappedFile.Row cells) {
+        var text = cells.get("consentAt");
+        var at = ConsentDates.read(text, zone, now).orElse(null);
+        if (at == null) {
+            remark(text.isEmpty() ? Remark.CONSENT_WITHOUT_DATE : Remark.UNREADABLE_DATE, cells);
+        }
+        return at;
+    }
+
+    private @Nullable String name(MappedFile.Row cells) {
+        var name = fullName(cells.get("name"), cells.get("lastName")).replaceAll("\\s+", " ");
+        if (PersonName.Validator.isPrintable(name)) {
+            return name;
+        }
+        if (!name.isEmpty()) {
+            remark(Remark.UNUSABLE_NAME, cells);
+        }
+        return null;
+    }
+
+    /// A Korean name begins with the family name, and has no space.
+    ///
+    /// @param name may be the whole name already
+    private static String fullName(String name, String last) {
+        if (HANGUL.matcher(name + last).matches()) {
+            return name.startsWith(last) && name.length() >= last.length() + 2 ? name : last + name;
+        }
+        return name.endsWith(" " + last) ? name : (name + " " + last).strip();
+    }
+
+    private static @Nullable Language language(String text) {
+        return switch (text.toLowerCase(Locale.ROOT).split("[-_]", -1)[0]) {
+            case "ko", "kr", "korean", "한국어" -> Language.KOREAN;
+            case "en", "english", "영어" -> Language.ENGLISH;
+            default -> null;
+        };
+    }
+
+    /// Mailchimp puts each of its tags in quotation marks.
+    private List<String> groups(MappedFile.Row cells) {
+        var names =
+                BETWEEN_GROUPS
+                        .splitAsStream(cells.get("groups"))
+                        .map(String::strip)
+                        .filter(it -> !it.isEmpty())
+                        .distinct()
+                        .toList();
+        var usable = names.stream().filter(CustomerGroups::isValidName).toList();
+        if (usable.size() < names.size()) {
+            remark(Remark.GROUP_LEFT_OUT, cells);
+        }
+        return usable;
+    }
+
+    private void remark(Remark remark, MappedFile.Row cells) {
+        report.remark(remark, cells.number(), cells.get("email"));
+    }
+}

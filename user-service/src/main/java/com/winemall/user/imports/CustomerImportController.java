@@ -1,0 +1,110 @@
+package com.winemall.user.imports;
+
+import com.winemall.settings.CurrentSettings;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.FilePreview;
+import com.winemall.spreadsheets.Sheets;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.UserProblem;
+import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.Language;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.constraints.Pattern;
+import java.time.Clock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Imports customers from a file. A row that cannot be used does not stop the others.
+@RestController
+@RequestMapping("/api/users/imports")
+class CustomerImportController {
+
+    private static final Logger log = LoggerFactory.getLogger(CustomerImportController.class);
+
+    /// More groups than this mean that the wrong column was chosen for them.
+    private static final int GROUPS_PER_FILE_MAX = 100;
+
+    private final ImportCustomersHandler handler;
+    private final ColumnChoices choices;
+    private final CurrentSettings settings;
+    private final Clock clock;
+
+    CustomerImportController(
+            ImportCustomersHandler handler,
+            ColumnChoices choices,
+            CurrentSettings settings,
+            Clock clock) {
+        this.handler = handler;
+        this.choices = choices;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    @Operation(summary = "Show the columns of a file of customers")
+    @PostMapping(path = "/columns", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    FilePreview customerColumns(ColumnChoice choice, @RequestBody byte[] file) {
+        return choices.preview(CustomerFile.LAYOUT, Sheets.read(file), choice);
+    }
+
+    /// Importing the same file again changes nothing.
+    ///
+    /// @param group the name of a group that all customers join; it is created if need be
+    /// @param locale of customers for whom the file names no language; by default the shop's
+    ///   country decides
+    @Operation(summary = "Import a file of customers")
+    @PostMapping(consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    ImportReport.ImportedCustomers importCustomers(
+            @RequestParam(required = false) @Nullable String group,
+            @RequestParam(required = false) @Nullable @Pattern(regexp = "ko|en") String locale,
+            @RequestParam(defaultValue = "false") boolean dryRun,
+            ColumnChoice choice,
+            @RequestBody byte[] file) {
+        var options =
+                new ImportCustomersHandler.Options(groupName(group), language(locale), dryRun);
+        var mapped = choices.read(CustomerFile.LAYOUT, Sheets.read(file), choice);
+        var report = new ImportReport();
+        var rows = new CustomerFile(settings.get().zone(), clock.instant(), report).read(mapped);
+        if (rows.stream().flatMap(row -> row.groups().stream()).distinct().count()
+                > GROUPS_PER_FILE_MAX) {
+            throw new ProblemException(
+                    UserProblem.TOO_MANY_GROUPS,
+                    "A file may name at most "
+                            + GROUPS_PER_FILE_MAX
+                            + " groups; choose another column for them, or none");
+        }
+        handler.handle(rows, options, report);
+        if (!dryRun) {
+            choices.remember(mapped);
+            log.atInfo()
+                    .addKeyValue("added", report.added)
+                    .addKeyValue("updated", report.updated)
+                    .log("customers imported");
+        }
+        return report.summary();
+    }
+
+    private static @Nullable String groupName(@Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return null;
+        }
+        if (!CustomerGroups.isValidName(text.strip())) {
+            throw ProblemException.invalid(
+                    "group",
+                    "must have 1 to " + CustomerGroups.NAME_LENGTH_MAX + " printable characters");
+        }
+        return text.strip();
+    }
+
+    private Language language(@Nullable String locale) {
+        boolean isKorean = locale == null ? settings.get().law().isKorean() : locale.equals("ko");
+        return isKorean ? Language.KOREAN : Language.ENGLISH;
+    }
+}

@@ -1,0 +1,202 @@
+package com.winemall.user.imports;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.tokens.Role;
+import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.AdvertisingConsents;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.FormerMailboxes;
+import com.winemall.user.member.Language;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
+import com.winemall.user.member.NewMember;
+import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.password.Passwords;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Gives each customer of a file an account, or completes the one that exists. It sends no mail.
+///
+/// Each batch is a transaction of its own, so that logins wait for no long lock. An import that is
+/// interrupted can be repeated, because a row that has been imported changes nothing.
+@Component
+class ImportCustomersHandler {
+
+    private static final int ROWS_PER_BATCH = 500;
+    private static final int NAME_LENGTH_MAX = 100;
+
+    private final Members members;
+    private final RegisterMembersHandler registerMembers;
+    private final CustomerGroups groups;
+    private final AdvertisingConsents consents;
+    private final FormerMailboxes formerMailboxes;
+    private final MemberEvents events;
+    private final Passwords passwords;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    ImportCustomersHandler(
+            Members members,
+            RegisterMembersHandler registerMembers,
+            CustomerGroups groups,
+            AdvertisingConsents consents,
+            FormerMailboxes formerMailboxes,
+            MemberEvents events,
+            Passwords passwords,
+            TransactionOperations transaction,
+            Clock clock) {
+        this.members = members;
+        this.registerMembers = registerMembers;
+        this.groups = groups;
+        this.consents = consents;
+        this.formerMailboxes = formerMailboxes;
+        this.events = events;
+        this.passwords = passwords;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    void handle(List<CustomerRow> rows, Options options, ImportReport report) {
+        for (var batch : rows.stream().gather(Gatherers.windowFixed(ROWS_PER_BATCH)).toList()) {
+            try {
+                report.add(importBatch(batch, options));
+            } catch (EmailTaken _) {
+                // One of these customers has signed up this moment. The second attempt finds the
+                // account.
+                report.add(importBatch(batch, options));
+            }
+        }
+    }
+
+    private ImportReport importBatch(List<CustomerRow> rows, Options options) {
+        return transaction.execute(status -> {
+            groups.lock();
+            var batch = new Batch(rows, options);
+            rows.forEach(batch::apply);
+            if (options.dryRun()) {
+                status.setRollbackOnly();
+            } else {
+                batch.store();
+            }
+            return batch.report;
+        });
+    }
+
+    /// @param group the name of a group that all customers of the file join
+    /// @param language of new accounts for which the file has none
+    /// @param dryRun whether to report only
+    record Options(@Nullable String group, Language language, boolean dryRun) {}
+
+    /// The accounts of some rows, while they are locked and changed.
+    private final class Batch {
+
+        private final Options options;
+        private final ImportReport report = new ImportReport();
+        private final RowRules rules = new RowRules(clock.instant(), report);
+        private final Map<String, Member> existing;
+        private final Set<EmailAddress> former;
+        private final Set<String> confirmedMailboxes;
+        private final Map<String, CustomerGroupId> groupIds = new HashMap<>();
+        private final List<Member> added = new ArrayList<>();
+        private final List<Member> changed = new ArrayList<>();
+        private final List<Member> decided = new ArrayList<>();
+
+        Batch(List<CustomerRow> rows, Options options) {
+            this.options = options;
+            var emails = rows.stream().map(CustomerRow::email).toList();
+            existing =
+                    members
+                            .findLockedByEmailKeyInOrderById(
+                                    emails.stream().map(EmailAddress::key).toList())
+                            .stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            it -> new EmailAddress(it.email()).key(), it -> it));
+            former = formerMailboxes.among(emails);
+            confirmedMailboxes =
+                    members
+                            .findByConfirmedMailboxIn(
+                                    emails.stream().map(EmailAddress::mailbox).toList())
+                            .stream()
+                            .map(it -> new EmailAddress(it.email()).mailbox())
+                            .collect(Collectors.toSet());
+        }
+
+        void apply(CustomerRow row) {
+            var known = existing.get(row.email().key());
+            var obstacle = obstacle(row, known);
+            if (obstacle != null) {
+                report.remark(obstacle, row);
+                return;
+            }
+            var member = known == null ? newAccount(row) : known;
+            boolean hasChanged = rules.applyProfile(row, member, groupsOf(row));
+            if (rules.applyAdvertising(row, member)) {
+                decided.add(member);
+                hasChanged = true;
+            }
+            if (known == null) {
+                added.add(member);
+                report.added++;
+            } else if (hasChanged) {
+                changed.add(member);
+                report.updated++;
+            } else {
+                report.unchanged++;
+            }
+        }
+
+        private @Nullable Remark obstacle(CustomerRow row, @Nullable Member known) {
+            if (known != null) {
+                return known.emailConfirmed() || known.isUnclaimed() ? null : Remark.NOT_CONFIRMED;
+            }
+            if (confirmedMailboxes.contains(row.email().mailbox())) {
+                return Remark.SAME_MAILBOX;
+            }
+            return former.contains(row.email()) ? Remark.LEFT : null;
+        }
+
+        /// The account is named by its address until the row gives it a name. Mails do not greet a
+        /// customer by such a name.
+        private Member newAccount(CustomerRow row) {
+            var address = row.email().value();
+            var name = address.substring(0, Math.min(address.length(), NAME_LENGTH_MAX));
+            return registerMembers.imported(
+                    new NewMember(
+                            row.email(),
+                            name,
+                            passwords.none(),
+                            options.language(),
+                            Role.CUSTOMER,
+                            false));
+        }
+
+        private List<CustomerGroupId> groupsOf(CustomerRow row) {
+            return Stream.concat(Stream.ofNullable(options.group()), row.groups().stream())
+                    .map(name ->
+                            groupIds.computeIfAbsent(
+                                    name,
+                                    _ -> groups.named(name).orElseGet(() -> groups.create(name))))
+                    .toList();
+        }
+
+        void store() {
+            registerMembers.add(added);
+            members.saveAllAndFlush(changed);
+            events.publishChanges(changed);
+            consents.record(decided);
+        }
+    }
+}

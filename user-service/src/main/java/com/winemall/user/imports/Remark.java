@@ -1,0 +1,36 @@
+package com.winemall.user.imports;
+
+/// Why a row of a file was left out, or was imported only in part.
+enum Remark {
+    /// The row has no valid e-mail address.
+    NO_ADDRESS(true),
+    /// The row is merged into the earlier one with the same address.
+    REPEATED(false),
+    /// An account with this mailbox was deleted, or changed its address, within the last year.
+    LEFT(true),
+    /// The address has an account but is not confirmed, so a stranger may have created it.
+    NOT_CONFIRMED(true),
+    /// Another account has confirmed the same mailbox, with or without a `+tag`.
+    SAME_MAILBOX(true),
+    /// The name is too long or not printable.
+    UNUSABLE_NAME(false),
+    /// The file says that the customer consents, but not since when.
+    CONSENT_WITHOUT_DATE(false),
+    /// The date of the consent is ambiguous, malformed or in the future.
+    UNREADABLE_DATE(false),
+    /// The customer has decided about advertising in the shop, or has refused it since that date.
+    DECIDED_SINCE(false),
+    /// The consent is more than two years old. It is imported, and the shop's first reminder is
+    /// sent at its next second anniversary.
+    OLD_CONSENT(false),
+    /// The name of a group is too long, or the customer would be in too many groups.
+    GROUP_LEFT_OUT(false),
+    /// The note would be too long.
+    NOTE_LEFT_OUT(false);
+
+    final boolean leavesRowOut;
+
+    Remark(boolean leavesRowOut) {
+        this.leavesRowOut = leavesRowOut;
+    }
+}

@@ -1,0 +1,92 @@
+package com.winemall.user.member;
+
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.UserProblem;
+import com.winemall.user.member.AdvertisingChoice.Source;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// A member's own decisions about advertising: in the account, and by the link in a mail.
+@RestController
+class AdvertisingController {
+
+    private static final String UNSUBSCRIBE = "/api/advertising/unsubscribe";
+    private static final String TOKEN = "[\\w-]{1,100}";
+
+    private final Members members;
+    private final AdvertisingConsents consents;
+
+    AdvertisingController(Members members, AdvertisingConsents consents) {
+        this.members = members;
+        this.consents = consents;
+    }
+
+    @Operation(summary = "Give or withdraw the consent to advertising")
+    @PutMapping("/api/users/me/advertising")
+    @Transactional
+    Profile decideOnAdvertising(Caller caller, @Valid @RequestBody AdvertisingWish body) {
+        var member = members.findLockedById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        consents.decide(member, body.agreed(), Source.ACCOUNT);
+        return Profile.of(member);
+    }
+
+    /// Only leads to a page that asks, because virus scanners open the links in mails.
+    @Operation(summary = "Go to the page that offers to end advertising")
+    @SecurityRequirements
+    @GetMapping(UNSUBSCRIBE)
+    @ApiResponse(responseCode = "303", content = @Content)
+    ResponseEntity<Void> askToEndAdvertising(
+            @RequestParam(required = false) @Nullable String token) {
+        return ResponseEntity.status(HttpStatus.SEE_OTHER)
+                .location(URI.create("/unsubscribe?token=" + wellFormed(token)))
+                .build();
+    }
+
+    /// Mail programs send this request with one click, without a login (RFC 8058). Repeating it
+    /// changes nothing.
+    ///
+    /// @throws ProblemException `INVALID_LINK`
+    @Operation(summary = "End advertising by the link in a mail")
+    @SecurityRequirements
+    @PostMapping(UNSUBSCRIBE)
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Transactional
+    void endAdvertising(@RequestParam(required = false) @Nullable String token) {
+        var member =
+                members.findLockedByUnsubscribeToken(wellFormed(token))
+                        .orElseThrow(AdvertisingController::invalidLink);
+        consents.decide(member, false, Source.LINK);
+    }
+
+    private static String wellFormed(@Nullable String token) {
+        if (token == null || !token.matches(TOKEN)) {
+            throw invalidLink();
+        }
+        return token;
+    }
+
+    private static ProblemException invalidLink() {
+        return new ProblemException(
+                UserProblem.INVALID_LINK,
+                "Copy the whole link from the mail. A deleted account gets no advertising");
+    }
+
+    record AdvertisingWish(@NotNull Boolean agreed) {}
+}

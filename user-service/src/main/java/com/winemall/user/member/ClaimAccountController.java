@@ -1,0 +1,106 @@
+package com.winemall.user.member;
+
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.ClientNetwork;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.password.LoginAttempts;
+import com.winemall.user.password.PasswordLength;
+import com.winemall.user.password.Passwords;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets customers whom the merchant has imported claim their accounts, by a link in a mail.
+@RestController
+@RequestMapping("/api/auth/account-claims")
+class ClaimAccountController {
+
+    private final Members members;
+    private final ClaimAccountHandler handler;
+    private final Passwords passwords;
+    private final LoginAttempts attempts;
+    private final TransactionOperations transaction;
+
+    ClaimAccountController(
+            Members members,
+            ClaimAccountHandler handler,
+            Passwords passwords,
+            LoginAttempts attempts,
+            TransactionOperations transaction) {
+        this.members = members;
+        this.handler = handler;
+        this.passwords = passwords;
+        this.attempts = attempts;
+        this.transaction = transaction;
+    }
+
+    /// The response does not tell whether there is such an account.
+    @Operation(summary = "Ask for the link that claims an imported account")
+    @SecurityRequirements
+    @PostMapping
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    void requestClaimLink(@Valid @RequestBody ClaimLinkRequest body) {
+        transaction.executeWithoutResult(
+                _ -> find(body).filter(Member::isUnclaimed).ifPresent(handler::sendLink));
+    }
+
+    private Optional<Member> find(ClaimLinkRequest body) {
+        if (body.customerId() != null) {
+            return members.findOneById(body.customerId());
+        }
+        if (body.email() == null) {
+            throw ProblemException.invalid("email", "is required without customerId");
+        }
+        return members.findByEmailKey(new EmailAddress(body.email()).key());
+    }
+
+    /// Fills the form of the page. This is a POST, so that the token is not part of a URL.
+    @Operation(summary = "Get the account that a link claims")
+    @SecurityRequirements
+    @PostMapping("/previews")
+    AccountToClaim previewClaim(@Valid @RequestBody ClaimToken body) {
+        var member = handler.find(body.token());
+        return new AccountToClaim(member.email(), member.name(), member.agreesToAdvertising());
+    }
+
+    /// Also lifts this client's wait, because the owner may have tried passwords before.
+    @Operation(summary = "Claim an imported account with the token of its link")
+    @SecurityRequirements
+    @PutMapping
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void claimAccount(@Valid @RequestBody AccountClaim body, HttpServletRequest request) {
+        var email = handler.find(body.token()).email();
+        var hash = passwords.hash(body.password());
+        transaction.executeWithoutResult(_ -> {
+            attempts.reset(email, ClientNetwork.of(request));
+            handler.claimByLink(body.token(), body.name(), body.locale(), hash, body.advertising());
+        });
+    }
+
+    record ClaimLinkRequest(@Nullable @MailAddress String email, @Nullable UUID customerId) {}
+
+    record ClaimToken(@NotNull Secret token) {}
+
+    /// @param advertising whether a consent was imported with the account
+    record AccountToClaim(String email, String name, boolean advertising) {}
+
+    record AccountClaim(
+            @NotNull Secret token,
+            @NotNull @PasswordLength Secret password,
+            @NotNull @PersonName String name,
+            @Nullable Language locale,
+            @Nullable Boolean advertising) {}
+}

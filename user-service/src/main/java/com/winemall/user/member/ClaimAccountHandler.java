@@ -1,0 +1,105 @@
+package com.winemall.user.member;
+
+import com.winemall.contracts.user.UserEvent.AccountClaimRequested;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.member.EmailTokens.Purpose;
+import java.time.Clock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Hands an imported account to its owner, who has to prove that they read its mailbox. The account
+/// keeps its id, and with it its groups and its shares in allocations. The age is checked
+/// afterwards, as for every member.
+@Component
+@Transactional
+public class ClaimAccountHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(ClaimAccountHandler.class);
+
+    private final Members members;
+    private final EmailTokens tokens;
+    private final MailboxQuota quota;
+    private final ConfirmEmailHandler confirmEmail;
+    private final AdvertisingConsents consents;
+    private final MemberEvents events;
+    private final Clock clock;
+
+    ClaimAccountHandler(
+            Members members,
+            EmailTokens tokens,
+            MailboxQuota quota,
+            ConfirmEmailHandler confirmEmail,
+            AdvertisingConsents consents,
+            MemberEvents events,
+            Clock clock) {
+        this.members = members;
+        this.tokens = tokens;
+        this.quota = quota;
+        this.confirmEmail = confirmEmail;
+        this.consents = consents;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /// Sends the link that claims an unclaimed account.
+    ///
+    /// @return false if no link was sent, because the limit of links is reached
+    public boolean sendLink(Member member) {
+        var request =
+                tokens.create(member.id(), Purpose.CLAIM_ACCOUNT, member.email())
+                        .filter(_ -> quota.take(new EmailAddress(member.email())))
+                        .map(token ->
+                                new AccountClaimRequested(
+                                        member.id(),
+                                        member.version(),
+                                        member.email(),
+                                        member.locale().code(),
+                                        token.value(),
+                                        clock.instant()));
+        request.ifPresent(events::publishRequest);
+        return request.isPresent();
+    }
+
+    /// Returns the account that a link would claim.
+    ///
+    /// @throws ProblemException `INVALID_LINK`
+    Member find(Secret token) {
+        return members.findOneById(tokens.find(token, Purpose.CLAIM_ACCOUNT).customerId())
+                .orElseThrow(AccountDeleted::new);
+    }
+
+    /// @param advertising null to keep an imported consent as it is
+    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another member has confirmed
+    ///   the same mailbox
+    void claimByLink(
+            Secret token,
+            String name,
+            @Nullable Language language,
+            String passwordHash,
+            @Nullable Boolean advertising) {
+        var link = tokens.find(token, Purpose.CLAIM_ACCOUNT);
+        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
+        // Another request may have used the token before this one got the lock.
+        tokens.find(token, Purpose.CLAIM_ACCOUNT);
+        member.changePassword(passwordHash);
+        claim(member, name, language == null ? member.locale() : language);
+        if (advertising != null) {
+            consents.decide(member, advertising, Source.SIGN_UP);
+        }
+    }
+
+    /// @param member locked; the caller has seen proof that the person reads its mailbox
+    void claim(Member member, String name, Language language) {
+        member.claim();
+        member.changeProfile(name, language);
+        confirmEmail.confirm(member, new EmailAddress(member.email()));
+        tokens.deleteAll(member.id());
+        events.publishChange(member);
+        log.atInfo().addKeyValue("customerId", member.id()).log("account claimed");
+    }
+}

@@ -1,0 +1,95 @@
+package com.winemall.user.member;
+
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The table `order_units`, whose column `units` counts bottles. The bottles of an order can only
+/// fall, so messages may arrive in any order and more than once.
+@Repository
+class OrderBottles {
+
+    private final JdbcClient jdbc;
+
+    OrderBottles(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Stores the bottles of these orders, unless fewer are stored already. The row of a member who
+    /// has left gets no member id.
+    ///
+    /// @param orders each order once
+    /// @return the members whose paid orders these are, ordered by id
+    List<UUID> lower(Collection<Row> orders) {
+        return jdbc.sql(
+                        """
+                        with stored as (
+                            insert into order_units (order_id, member_id, units)
+                            select order_id, member.id, units
+                            from unnest(:orders::uuid[], :members::uuid[], :units::integer[])
+                                as news (order_id, member_id, units)
+                            left join member on member.id = news.member_id
+                            order by order_id
+                            on conflict (order_id) do update
+                            set member_id = coalesce(excluded.member_id, order_units.member_id),
+                                units = least(excluded.units, order_units.units)
+                            returning member_id)
+                        select distinct member_id
+                        from stored
+                        where member_id is not null
+                        order by member_id
+                        """)
+                .param("orders", texts(orders, Row::orderId))
+                .param("members", texts(orders, Row::paidBy))
+                .param("units", texts(orders, it -> it.bottles().count()))
+                .query((row, _) -> row.getObject("member_id", UUID.class))
+                .list();
+    }
+
+    /// Stores the bottles of an order, also if fewer are stored.
+    ///
+    /// @return the member whose paid order it is
+    Optional<UUID> replace(Row order) {
+        jdbc.sql("update order_units set units = :units where order_id = :order")
+                .param("order", order.orderId().value())
+                .param("units", order.bottles().count())
+                .update();
+        return lower(List.of(order)).stream().findAny();
+    }
+
+    /// The member's oldest paid order that still has so many bottles.
+    Optional<OrderId> withAtLeast(int bottles, UUID member) {
+        return jdbc.sql(
+                        """
+                        select order_id
+                        from order_units
+                        where member_id = :member and units >= :units
+                        order by order_id
+                        limit 1
+                        """)
+                .param("member", member)
+                .param("units", bottles)
+                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .optional();
+    }
+
+    /// @param paidBy the customer, if the event is a payment; else absent
+    record Row(OrderId orderId, @Nullable CustomerId paidBy, Bottles bottles) {
+
+        Row and(Row other) {
+            return new Row(
+                    orderId,
+                    other.paidBy == null ? paidBy : other.paidBy,
+                    bottles.exceeds(other.bottles) ? other.bottles : bottles);
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package com.winemall.user.imports;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.Sheets;
+import com.winemall.user.imports.ImportReport.CustomerRemark;
+import java.nio.charset.Charset;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CustomerFileTest {
+
+    private static final ZoneId SEOUL = ZoneId.of("Asia/Seoul");
+    private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
+    private static final Instant MARCH = Instant.parse("2024-03-01T00:00:00Z");
+
+    private final ImportReport report = new ImportReport();
+
+    @Test
+    void mailchimp_has_the_date_of_each_consent_and_tags_in_quotation_marks() {
+        var rows =
+                read(
+                        """
+                        Email Address,First Name,Last Name,Bottles 2026,MEMBER_RATING,OPTIN_TIME,CONFIRM_TIME,UNSUB_TIME,LEID,NOTES,TAGS
+                        mina@example.com,Mina,Example,3,2,2024-03-01 09:00:00,2024-03-02 09:00:00,,1,Likes Barolo,"\""Club"",""Burgundy"\""
+                        jun@example.com,Jun,Example,,4,2024-03-01 09:00:00,,2025-01-01 10:00:00,2,,
+                        """,
+                        UTF_8);
+
+        assertThat(rows)
+                .extracting(
+                        CustomerRow::name,
+                        CustomerRow::groups,
+                        CustomerRow::note,
+                        CustomerRow::consentAt,
+                        CustomerRow::refuses)
+                .containsExactly(
+                        tuple(
+                                "Mina Example",
+                                List.of("Club", "Burgundy"),
+                                "Likes Barolo",
+                                MARCH,
+                                false),
+                        tuple("Jun Example", List.of(), "", null, true));
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void shopify_has_no_date_so_its_consents_are_not_imported() {
+        var rows =
+                read(
+                        """
+                        Customer ID,First Name,Last Name,Email,Accepts Email Marketing,Default Address Company,Phone,Accepts SMS Marketing,Total Spent,Total Orders,Note,Tax Exempt,Tags
+                        '71,민아,김,mina@example.com,yes,,,no,120.00,2,,no,"club, wholesale"
+                        '72,Jun,Lee,,no,,+821012345678,yes,0.00,0,,no,
+                        """,
+                        UTF_8);
+
+        assertThat(rows)
+                .extracting(CustomerRow::name, CustomerRow::groups, CustomerRow::consentAt)
+                .containsExactly(tuple("김민아", List.of("club", "wholesale"), null));
+        assertThat(remarks()).containsExactly(Remark.NO_ADDRESS, Remark.CONSENT_WITHOUT_DATE);
+    }
+
+    @Test
+    void cafe24_is_in_cp949_and_its_date_of_joining_is_no_consent() {
+        var rows =
+                read(
+                        """
+                        아이디,이름,회원등급,이메일,SMS 수신여부,e메일 수신여부,e메일 최근 수신 동의 일자,회원 가입일
+                        mina,김민아,단골,mina@example.com,F,T,2024-03-01 09:00:00,2020-01-01
+                        jun,이준,일반회원,jun@example.com,T,F,2024-03-01 09:00:00,2020-01-01
+                        sora,박소라,일반회원,sora@example.com,T,T,,2020-01-01
+                        """,
+                        Charset.forName("x-windows-949"));
+
+        assertThat(rows)
+                .extracting(
+                        CustomerRow::name,
+                        CustomerRow::groups,
+                        CustomerRow::consentAt,
+                        CustomerRow::refuses)
+                .containsExactly(
+                        tuple("김민아", List.of("단골"), MARCH, false),
+                        tuple("이준", List.of("일반회원"), null, true),
+                        tuple("박소라", List.of("일반회원"), null, false));
+    }
+
+    @Test
+    void rows_with_the_same_address_are_merged_and_a_refusal_wins() {
+        var rows =
+                read(
+                        """
+                        Email,Group,Newsletter,Consent date
+                        mina@example.com,Club,yes,2024-03-01
+                        Mina@example.com,Trade,no,
+                        """,
+                        UTF_8);
+
+        assertThat(rows)
+                .extracting(CustomerRow::groups, CustomerRow::consentAt, CustomerRow::refuses)
+                .containsExactly(tuple(List.of("Club", "Trade"), null, true));
+        assertThat(remarks()).containsExactly(Remark.REPEATED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2024-03-01 09:00:00, 2024-03-01T00:00:00Z",
+        "2024-03-01T09:00:00-05:00, 2024-03-01T14:00:00Z",
+        "2024-03-01 09:00:00 +0100, 2024-03-01T08:00:00Z",
+        "2024. 3. 1., 2024-02-29T15:00:00Z",
+        "2024년 3월 1일, 2024-02-29T15:00:00Z",
+        "20240301, 2024-02-29T15:00:00Z",
+        "1.3.2024 9:00, 2024-03-01T00:00:00Z"
+    })
+    void a_date_is_read_in_the_shops_zone_unless_it_has_an_offset(String text, Instant at) {
+        assertThat(ConsentDates.read(text, SEOUL, NOW)).contains(at);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "3/1/2024",
+                "2024-02-30",
+                "2027-01-01",
+                "1970-01-01",
+                "0000-00-00 00:00:00",
+                "yes"
+            })
+    void an_ambiguous_impossible_or_future_date_is_not_read(String text) {
+        assertThat(ConsentDates.read(text, SEOUL, NOW)).isEmpty();
+    }
+
+    private List<CustomerRow> read(String file, Charset encoding) {
+        var mapped =
+                ColumnMapping.read(
+                        CustomerFile.LAYOUT,
+                        Sheets.read(file.getBytes(encoding)),
+                        ColumnChoice.NONE);
+        return new CustomerFile(SEOUL, NOW, report).read(mapped);
+    }
+
+    private List<Remark> remarks() {
+        return report.summary().remarks().stream().map(CustomerRemark::remark).toList();
+    }
+}

@@ -1,0 +1,231 @@
+package com.winemall.user.imports;
+
+import static com.winemall.user.Api.PASSWORD;
+import static com.winemall.user.Api.anAddress;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.user.Api;
+import com.winemall.user.UserEvents;
+import com.winemall.user.UserServiceTest;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@UserServiceTest
+@Tag("slow")
+class CustomerImportIT {
+
+    private final Api api;
+    private final String[] admin;
+    private final String email = anAddress();
+    @AutoClose private final UserEvents events;
+
+    CustomerImportIT(Api api, JdbcClient jdbc) {
+        this.api = api;
+        this.admin = Api.bearer(api.administratorToken());
+        this.events = new UserEvents(jdbc);
+    }
+
+    private static final String CLAIMS = "/api/auth/account-claims";
+
+    private final String group = "club-" + UUID.randomUUID();
+
+    @Test
+    void an_import_creates_an_unclaimed_account_sends_nothing_and_can_be_repeated() {
+        assertThat(importMina("&dryRun=true").text("added")).isEqualTo("1");
+        assertThat(api.profileOf(email).isMissingNode()).isTrue();
+        assertThat(api.get("/api/customer-groups", admin).body()).doesNotContain(group);
+
+        var first = importMina("");
+        var again = importMina("");
+
+        assertThat(first.body()).contains("\"added\":1", "\"consents\":1", "OLD_CONSENT");
+        assertThat(again.body()).contains("\"added\":0", "\"updated\":0", "\"unchanged\":1");
+        assertThat(events.about(id())).hasSize(1);
+        assertThat(events.requests(id())).isEmpty();
+        var membership = events.membership(id());
+        assertThat(membership.unclaimed()).isTrue();
+        assertThat(membership.groups()).hasSize(1);
+        assertThat(membership.advertising())
+                .extracting(
+                        AdvertisingDecision::agreed,
+                        AdvertisingDecision::imported,
+                        AdvertisingDecision::at)
+                .containsExactly(true, true, Instant.parse("2024-03-01T00:00:00Z"));
+    }
+
+    @Test
+    void only_the_link_claims_the_account_which_keeps_its_id_and_its_groups() {
+        importMina("");
+        var signUp = api.post("/api/users", Api.signUpOf(email));
+        assertThat(signUp.outcome()).isEqualTo("409 EMAIL_TAKEN");
+        assertThat(signUp.text("unclaimed")).isEqualTo("true");
+        assertThat(api.login(email, PASSWORD).status()).isEqualTo(401);
+
+        api.post(CLAIMS, Map.of("customerId", id()));
+        var token = events.tokens(id()).getLast();
+        var preview = api.post(CLAIMS + "/previews", Map.of("token", token));
+        var claim =
+                Map.of(
+                        "token",
+                        token,
+                        "password",
+                        PASSWORD,
+                        "name",
+                        "Mina Kim",
+                        "advertising",
+                        true);
+
+        assertThat(preview.body()).contains("\"name\":\"Mina\"", "\"advertising\":true");
+        assertThat(api.put(CLAIMS, claim).outcome()).isEqualTo("204");
+        assertThat(api.put(CLAIMS, claim).outcome()).isEqualTo("400 INVALID_LINK");
+        var accessToken = api.login(email, PASSWORD).text("accessToken");
+        var me = api.get("/api/users/me", Api.bearer(accessToken));
+        assertThat(me.body())
+                .contains(
+                        id(),
+                        "Mina Kim",
+                        "\"emailConfirmed\":true",
+                        "\"adult\":false",
+                        "2024-03-01T00:00:00Z")
+                .doesNotContain("unclaimed");
+        assertThat(
+                        new String(
+                                Base64.getUrlDecoder().decode(accessToken.split("\\.", -1)[1]),
+                                StandardCharsets.UTF_8))
+                .contains("\"groups\":" + me.json().required("groups"));
+        assertThat(events.membership(id()).unclaimed()).isFalse();
+        assertThat(api.get("/api/users/me/record", Api.bearer(accessToken)).body())
+                .contains(group, "Likes Barolo", "IMPORT");
+        assertThat(api.delete("/api/users/" + id(), admin).outcome())
+                .isEqualTo("409 ACCOUNT_CLAIMED");
+    }
+
+    @Test
+    void a_forgotten_password_of_an_unclaimed_account_gets_the_link_to_claim_it() {
+        importMina("");
+
+        api.post("/api/auth/password-resets", Map.of("email", email));
+
+        assertThat(events.requests(id()))
+                .singleElement()
+                .isInstanceOf(UserEvent.AccountClaimRequested.class);
+    }
+
+    @Test
+    void a_file_brings_back_neither_a_withdrawn_consent_nor_a_deleted_account() {
+        importMina("");
+        api.delete("/api/users/" + id() + "/advertising-consent", admin);
+
+        assertThat(importMina("").body()).contains("DECIDED_SINCE", "\"consents\":0");
+
+        assertThat(api.delete("/api/users/" + id(), admin).outcome()).isEqualTo("204");
+        assertThat(importMina("").body()).contains("\"LEFT\"", "\"added\":0");
+    }
+
+    @Test
+    void a_refusal_counts_although_there_was_no_consent_to_withdraw() {
+        api.importCustomers("", "Email\n" + email);
+        api.delete("/api/users/" + id() + "/advertising-consent", admin);
+
+        assertThat(importMina("").body()).contains("DECIDED_SINCE", "\"consents\":0");
+    }
+
+    @Test
+    void an_existing_account_keeps_its_name_and_is_completed_once_its_address_is_confirmed() {
+        var member = api.aMember(email);
+        assertThat(importMina("").body()).contains("NOT_CONFIRMED", "\"updated\":0");
+        api.post("/api/users/confirmations", Map.of("token", events.tokens(member.id()).getLast()));
+
+        assertThat(importMina("").text("updated")).isEqualTo("1");
+
+        assertThat(api.profileOf(email).path("name").asString()).isEqualTo("Anna");
+        assertThat(events.membership(member.id()).groups()).hasSize(1);
+        assertThat(api.importCustomers("", "Email\n" + email.replace("@", "+wine@")).body())
+                .contains("SAME_MAILBOX");
+    }
+
+    @Test
+    void a_group_is_listed_filtered_changed_and_deleted() {
+        importMina("");
+        var groupId = api.profileOf(email).at("/groups/0").asString();
+        var path = "/api/customer-groups/" + groupId;
+        var other = api.aMember();
+
+        api.post(path + "/members", Map.of("add", List.of(other.id())), admin);
+        api.put("/api/users/" + other.id() + "/note", Map.of("note", "Calls on Fridays"), admin);
+
+        assertThat(api.get("/api/customer-groups", admin).body())
+                .contains("\"name\":\"" + group + "\",\"members\":2,\"consenting\":1");
+        assertThat(api.get(path + "/members", admin).json().findValuesAsString("name"))
+                .containsExactly("Anna", "Mina");
+        var ids = "/api/users/directory/ids?group=" + groupId;
+        assertThat(api.get(ids + "&limit=1", admin).body())
+                .isEqualTo("{\"ids\":[\"%s\"],\"total\":2}".formatted(other.id()));
+        assertThat(api.get(ids + "&only=UNCLAIMED&byName=true", admin).body())
+                .contains(id())
+                .doesNotContain(other.id());
+        assertThat(api.get(ids + "&only=NOT_CONSENTING", admin).body())
+                .contains(other.id())
+                .doesNotContain(id());
+        assertThat(api.get("/api/users/directory/ids", admin).body()).contains(id(), other.id());
+        assertThat(
+                        api.post(
+                                        "/api/users/directory/entries",
+                                        Map.of("ids", List.of(other.id())),
+                                        admin)
+                                .body())
+                .contains("Calls on Fridays", groupId);
+        assertThat(
+                        api.post(
+                                        "/api/customer-groups",
+                                        Map.of("name", group.replace("club", "CLUB")),
+                                        admin)
+                                .outcome())
+                .isEqualTo("409 GROUP_NAME_TAKEN");
+
+        assertThat(api.delete(path, admin).outcome()).isEqualTo("204");
+
+        assertThat(events.membership(other.id()).groups()).isEmpty();
+        assertThat(events.membership(id()).groups()).isEmpty();
+        assertThat(api.get(path + "/members", admin).outcome()).isEqualTo("404 NOT_FOUND");
+    }
+
+    @Test
+    @Tag("nightly")
+    void ten_thousand_customers_are_imported_and_their_group_is_deleted() {
+        var file =
+                IntStream.range(0, 10_000)
+                        .mapToObj(i -> "%d.%s,Customer %d,2025-06-01\n".formatted(i, email, i))
+                        .collect(Collectors.joining("", "Email,Name,Consent date\n", ""));
+
+        var imported = api.importCustomers("group=" + group, file);
+
+        assertThat(imported.body()).contains("\"added\":10000", "\"consents\":10000");
+        var groupId = api.profileOf("0." + email).at("/groups/0").asString();
+        assertThat(api.delete("/api/customer-groups/" + groupId, admin).outcome()).isEqualTo("204");
+        assertThat(api.profileOf("9999." + email).has("groups")).isFalse();
+    }
+
+    private Api.Answer importMina(String query) {
+        return api.importCustomers(
+                "group=" + group + query,
+                "Email,Name,Note,OPTIN_TIME\n%s,Mina,Likes Barolo,2024-03-01T00:00:00Z\n"
+                        .formatted(email));
+    }
+
+    private String id() {
+        return api.profileOf(email).required("id").asString();
+    }
+}

@@ -1,0 +1,101 @@
+package com.winemall.user.member;
+
+import static com.winemall.user.Api.anAddress;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.user.Api;
+import com.winemall.user.UserEvents;
+import com.winemall.user.UserServiceTest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@UserServiceTest
+@Tag("slow")
+class AdvertisingIT {
+
+    private final Api api;
+    private final String email = anAddress();
+    @AutoClose private final UserEvents events;
+
+    AdvertisingIT(Api api, JdbcClient jdbc) {
+        this.api = api;
+        this.events = new UserEvents(jdbc);
+    }
+
+    private static final String UNSUBSCRIBE = "/api/advertising/unsubscribe?token=";
+
+    @Test
+    void a_consent_at_sign_up_counts_once_the_address_is_confirmed() {
+        var signUp = new HashMap<>(Api.signUpOf(email));
+        signUp.put("advertising", true);
+        var id = api.post("/api/users", signUp).text("id");
+        assertThat(events.membership(id).advertising()).isNull();
+
+        confirm(id);
+
+        assertThat(decision(id))
+                .extracting(AdvertisingDecision::agreed, AdvertisingDecision::imported)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void one_click_withdraws_the_consent_without_a_login_and_opening_the_link_does_not() {
+        var member = api.aMember(email);
+        confirm(member.id());
+        assertThat(api.get("/api/users/me", member.bearer()).body())
+                .doesNotContain("advertisingConsentAt");
+        api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer());
+        var token = decision(member.id()).unsubscribeToken();
+
+        assertThat(api.get(UNSUBSCRIBE + token).header("Location"))
+                .isEqualTo("/unsubscribe?token=" + token);
+        assertThat(decision(member.id()).agreed()).isTrue();
+
+        assertThat(click(token)).isEqualTo("204");
+        var parts =
+                "--b\r\nContent-Disposition: form-data; name=\"List-Unsubscribe\"\r\n\r\nOne-Click\r\n--b--\r\n";
+        assertThat(
+                        api.send(
+                                        "POST",
+                                        UNSUBSCRIBE + token,
+                                        BodyPublishers.ofString(parts),
+                                        "Content-Type",
+                                        "multipart/form-data; boundary=b")
+                                .outcome())
+                .isEqualTo("204");
+
+        assertThat(decision(member.id()).agreed()).isFalse();
+        assertThat(
+                        api.get("/api/users/me/record", member.bearer())
+                                .json()
+                                .findValuesAsString("source"))
+                .containsExactly("LINK", "ACCOUNT");
+        assertThat(click("unknown")).isEqualTo("400 INVALID_LINK");
+    }
+
+    /// As a mail program sends it (RFC 8058).
+    private String click(String token) {
+        return api.send(
+                        "POST",
+                        UNSUBSCRIBE + token,
+                        BodyPublishers.ofString("List-Unsubscribe=One-Click"),
+                        "Content-Type",
+                        "application/x-www-form-urlencoded")
+                .outcome();
+    }
+
+    private void confirm(String id) {
+        api.post("/api/users/confirmations", Map.of("token", events.tokens(id).getLast()));
+    }
+
+    private AdvertisingDecision decision(String id) {
+        return Objects.requireNonNull(events.membership(id).advertising());
+    }
+}
