@@ -137,7 +137,7 @@ class ImportJobsIT {
                     CompletableFuture.supplyAsync(
                             () -> imports.answer("/jobs/" + id + "/cancellation", new byte[0]),
                             Thread::startVirtualThread);
-            await().until(() -> blocked("%CANCELLED%").isPresent());
+            await().until(() -> blocked("%batch of an import%").isPresent());
         }
 
         assertThat(stopped.get().path("status").asString()).isEqualTo("CANCELLED");

@@ -33,6 +33,10 @@ class ImportJobs implements DueRows {
     private static final String COLUMNS =
             "id, status, waiting, created, changed, unchanged, left_out, started_at, ended_at";
 
+    /// Held while a batch is stored. PostgreSQL hands an advisory lock to whoever waits for it, so
+    /// a cancellation comes before the next batch. The timer could overtake it at a row's lock.
+    private static final String BATCH_LOCK = "hashtext('batch of an import')";
+
     private final JdbcClient jdbc;
     private final ImportWriter writer;
     private final JsonMapper json;
@@ -139,6 +143,7 @@ class ImportJobs implements DueRows {
     /// Stops an import after the batch that is being stored. It does nothing to one that has ended.
     @Transactional
     public void cancel(UUID id) {
+        jdbc.sql("select pg_advisory_xact_lock(" + BATCH_LOCK + ")").query().listOfRows();
         int cancelled =
                 jdbc.sql(
                                 """
@@ -173,11 +178,15 @@ class ImportJobs implements DueRows {
 
     @Override
     public int handleDue(int max) {
+        var isFree =
+                jdbc.sql("select pg_try_advisory_xact_lock(" + BATCH_LOCK + ")")
+                        .query(Boolean.class)
+                        .single();
+        if (!isFree) {
+            return 0;
+        }
         var running =
-                jdbc.sql(
-                                "select "
-                                        + COLUMNS
-                                        + " from product_import where status = 'RUNNING' for no key update skip locked")
+                jdbc.sql("select " + COLUMNS + " from product_import where status = 'RUNNING'")
                         .query(ImportJob.class)
                         .optional();
         running.ifPresent(this::storeNextBatch);
