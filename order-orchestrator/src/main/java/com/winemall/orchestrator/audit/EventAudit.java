@@ -40,7 +40,7 @@ final class EventAudit {
                     before.values().stream()
                             .filter(event -> event.equals(after.get(event.eventId())))
                             .filter(event -> !agree(event, units.get(event.eventId())))
-                            .map(event -> event + " has " + units.get(event.eventId()))
+                            .map(event -> describe(event, units.get(event.eventId())))
                             .sorted()
                             .toList();
             return Check.of(NAME, problems, problems.size());
@@ -52,7 +52,6 @@ final class EventAudit {
     /// The stock may have more units than the sale knows of, because the message that announces
     /// them may still be on its way.
     private static boolean agree(Event event, @Nullable Units units) {
-
         var own = units != null && units.productId().equals(event.productId()) ? units : null;
         return switch (event.status()) {
             case "SCHEDULED" ->
@@ -62,6 +61,17 @@ final class EventAudit {
             case "CLOSED" -> units == null;
             default -> true;
         };
+    }
+
+    private static String describe(Event event, @Nullable Units units) {
+        var kept =
+                units == null
+                        ? "none"
+                        : "%d allotted and %d earmarked units of wine %s"
+                                .formatted(units.allotted(), units.earmarked(), units.productId());
+        return "%s is %s with %d units of wine %s, and the stock keeps %s for it"
+                .formatted(
+                        event.eventId(), event.status(), event.quantity(), event.productId(), kept);
     }
 
     private Map<UUID, Event> events() {

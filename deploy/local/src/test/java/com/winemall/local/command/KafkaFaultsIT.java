@@ -219,10 +219,8 @@ class KafkaFaultsIT {
         kafka.sendAgain(kafka.recordsFrom(start));
         awaitQuiet();
 
-        assertThat(rowsWith(words))
-                .filteredOn(row -> !row.startsWith("saga_log"))
-                .containsExactlyInAnyOrderElementsOf(
-                        rows.stream().filter(row -> !row.startsWith("saga_log")).toList());
+        assertThat(withoutAnswers(rowsWith(words)))
+                .containsExactlyInAnyOrderElementsOf(withoutAnswers(rows));
 
         // This is what the retention of mails does one day, and it takes their keys away.
         MallDatabases.run(
@@ -438,7 +436,7 @@ class KafkaFaultsIT {
                                     "select tablename from pg_tables where schemaname = 'public'")
                             .stream()
                             .map(table ->
-                                    "select '%1$s ' || found::text as line from %1$s found"
+                                    "select '%1$s ' || to_jsonb(found) as line from %1$s found"
                                             .formatted(table))
                             .toList();
             rows.addAll(
@@ -449,6 +447,15 @@ class KafkaFaultsIT {
                             String.join("|", words)));
         }
         return rows;
+    }
+
+    /// Leaves out where the answers to copied records are noted: in the saga's log, and as the
+    /// version of the last outcome that an order has seen.
+    private static List<String> withoutAnswers(List<String> rows) {
+        return rows.stream()
+                .filter(row -> !row.startsWith("saga_log"))
+                .map(row -> row.replaceAll("\"saga_version\": \\d+", ""))
+                .toList();
     }
 
     private static List<String> mailsOf(Customer customer) {

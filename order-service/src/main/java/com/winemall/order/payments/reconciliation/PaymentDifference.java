@@ -141,12 +141,14 @@ record PaymentDifference(
 
     @Override
     public String toString() {
-        return "%s is %s of %d here and %s of %d there"
-                .formatted(
-                        orderId,
-                        status == null ? "unknown" : status,
-                        amount,
-                        providerMoney,
-                        providerAmount);
+        var ours =
+                status == null
+                        ? "no payment"
+                        : "a payment of %d that is %s".formatted(amount, status);
+        var theirs =
+                providerMoney == Money.NONE
+                        ? "no money"
+                        : "%d as %s".formatted(providerAmount, providerMoney);
+        return "%s has %s in the shop, and the provider has %s".formatted(orderId, ours, theirs);
     }
 }

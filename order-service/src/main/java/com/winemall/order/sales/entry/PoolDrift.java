@@ -39,7 +39,18 @@ class PoolDrift implements Comparison {
     }
 
     private static String text(PoolAudit audit) {
-        return "%s differs by %d: %s, %s"
-                .formatted(audit.poolId(), audit.drift(), audit.redis(), audit.database());
+        return "%s differs by %d units: Redis counts %s, and PostgreSQL %s"
+                .formatted(
+                        audit.poolId(), audit.drift(), text(audit.redis()), text(audit.database()));
+    }
+
+    private static String text(PoolAudit.Side counts) {
+        return "%d free, %d held, %d sold, %d withdrawn and %d under way"
+                .formatted(
+                        counts.free(),
+                        counts.held(),
+                        counts.sold(),
+                        counts.withdrawn(),
+                        counts.underWay());
     }
 }
