@@ -13,8 +13,8 @@ import com.winemall.embedded.RedisServer;
 import com.winemall.test.ServiceTest;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -23,12 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /// Redis is killed during a rush and restarted from its append-only file, which may lack the last
 /// second.
 @ServiceTest
+@DirtiesContext
 @Tag("slow")
 class RedisRestartIT {
 
@@ -78,22 +80,27 @@ class RedisRestartIT {
                             return answer;
                         });
 
-        Map<UUID, AdmissionResult> admitted = new HashMap<>();
+        Set<UUID> toldAdmitted = new HashSet<>();
         for (var answer : answers) {
             switch (answer) {
-                case AdmissionResult.Admitted in -> admitted.put(in.admission().person(), answer);
+                case AdmissionResult.Admitted in -> toldAdmitted.add(in.admission().person());
                 // Admitted by a request whose response was lost.
-                case AdmissionResult.AlreadyIn in -> admitted.put(in.admission().person(), answer);
+                case AdmissionResult.AlreadyIn in -> toldAdmitted.add(in.admission().person());
                 default -> assertThat(answer).isInstanceOf(AdmissionResult.Waiting.class);
             }
         }
-        assertThat(admitted).hasSize(300);
-        assertThat(
-                        jdbc.sql("select count(distinct person) from ware where pool_id = :pool")
-                                .param("pool", pool)
-                                .query(Integer.class)
-                                .single())
-                .isEqualTo(300);
+        // The kill takes the admissions that were not confirmed yet. If the queue has begun by
+        // then, their units go to people whose answer was that they wait.
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(
+                                        jdbc.sql("select person from ware where pool_id = :pool")
+                                                .param("pool", pool)
+                                                .query(UUID.class)
+                                                .list())
+                                .hasSize(300)
+                                .doesNotHaveDuplicates()
+                                .containsAll(toldAdmitted));
         await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(DataAccessException.class)
                 .untilAsserted(() -> {
