@@ -244,7 +244,7 @@ class ConsoleIT {
         keys.enter(dialog(page).locator("button.danger"));
         assertThat(page.locator("main .notice")).containsText("was deleted");
 
-        keys.enter(link(page, "Viña Almaviva 2020"));
+        keys.enter(link(page, "Viña Almaviva 2020").first());
         keys.enter(page.getByText("Receive bottles"));
         keys.type(unfolded(page).getByLabel("Bottles"), "60");
         keys.type(unfolded(page).getByLabel("Reference"), "delivery note 7");
