@@ -52,6 +52,15 @@ record CustomerCopy(
         };
     }
 
+    /// Returns the newer copy. If that has no membership, it gets this one's, as it would if the
+    /// two were stored one after the other.
+    CustomerCopy followedBy(CustomerCopy newer) {
+        return newer.membership != null
+                ? newer
+                : new CustomerCopy(
+                        id, newer.version, newer.email, newer.name, newer.locale, membership);
+    }
+
     boolean hasLeft() {
         return email == null;
     }

@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -59,11 +58,8 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         Map<CustomerId, CustomerCopy> newest = new HashMap<>();
         events.stream()
                 .flatMap(CustomerCopy::of)
-                .forEach(copy ->
-                        newest.merge(
-                                copy.id(),
-                                copy,
-                                BinaryOperator.maxBy(comparingLong(CustomerCopy::version))));
+                .sorted(comparingLong(CustomerCopy::version))
+                .forEach(copy -> newest.merge(copy.id(), copy, CustomerCopy::followedBy));
         if (!newest.isEmpty()) {
             retention.forgetAddresses(
                     newest.values().stream()
