@@ -28,7 +28,7 @@ public final class TestTokens {
     private static final String KEYS = "/.well-known/jwks.json";
 
     /// The tests that share a service advance its clock by more than an hour in all.
-    private static final Duration LIFETIME = Duration.ofDays(1);
+    public static final Duration LIFETIME = Duration.ofDays(1);
 
     private static final RSAKey KEY = newKey("test");
     private static final ScriptedServer SERVER = serveKeys();

@@ -79,7 +79,7 @@ class LiveIT {
     @Test
     void a_subscription_ends_when_its_token_expires() {
         var expiry = Instant.now().plusSeconds(2);
-        var feed = open(port, TestTokens.customer(customer, expiry.minus(Duration.ofHours(1))));
+        var feed = open(port, TestTokens.customer(customer, expiry.minus(TestTokens.LIFETIME)));
 
         await().until(() -> Instant.now().isAfter(expiry));
 
