@@ -33,8 +33,9 @@ class ImportJobs implements DueRows {
     private static final String COLUMNS =
             "id, status, waiting, created, changed, unchanged, left_out, started_at, ended_at";
 
-    /// Held while a batch is stored. PostgreSQL hands an advisory lock to whoever waits for it, so
-    /// a cancellation comes before the next batch. The timer could overtake it at a row's lock.
+    /// The timer holds this advisory lock while it stores a batch. PostgreSQL then grants the lock
+    /// to a waiting cancellation, which therefore runs before the next batch. With a row lock, the
+    /// timer could lock the row again before the cancellation does.
     private static final String BATCH_LOCK = "hashtext('batch of an import')";
 
     private final JdbcClient jdbc;

@@ -244,7 +244,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return new Membership(groups(), isUnclaimed(), decision);
     }
 
-    /// Marks a new member as an imported account, which nobody can use until it is claimed.
+    /// Marks a new member as an imported account, which its customer has to claim by a link.
     void markImported() {
         importedAt = createdAt;
         unclaimed = true;
