@@ -436,7 +436,7 @@ class KafkaFaultsIT {
                                     "select tablename from pg_tables where schemaname = 'public'")
                             .stream()
                             .map(table ->
-                                    "select '%1$s ' || to_jsonb(found) as line from %1$s found"
+                                    "select '%1$s ' || to_jsonb(found)::text as line from %1$s found"
                                             .formatted(table))
                             .toList();
             rows.addAll(
