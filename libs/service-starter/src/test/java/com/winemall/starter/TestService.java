@@ -27,6 +27,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -245,6 +246,12 @@ class TestService {
                 jdbc.sql("set transaction read only").update();
                 jdbc.sql("update tally set noted = noted + 1").update();
             });
+        }
+
+        /// The answer is larger than the buffers of a connection.
+        @GetMapping("/open/long-answer")
+        List<String> longAnswer() {
+            return Collections.nCopies(10_000_000, "bottle");
         }
 
         @GetMapping("/open/bug")

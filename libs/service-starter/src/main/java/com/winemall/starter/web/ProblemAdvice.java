@@ -34,6 +34,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.context.request.WebRequest;
+import org.springframework.web.context.request.async.AsyncRequestNotUsableException;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 import tools.jackson.core.JacksonException;
@@ -92,7 +93,10 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
     }
 
     @ExceptionHandler
-    ResponseEntity<Object> unexpected(Exception e, HttpServletRequest request) {
+    @Nullable ResponseEntity<Object> unexpected(Exception e, HttpServletRequest request) {
+        if (hasClientLeft(e)) {
+            return noAnswer(e);
+        }
         // Some outages have no exception type of their own, such as a database that is read-only
         // after a failover.
         if (Outage.isCauseOf(e)) {
@@ -116,6 +120,9 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
             HttpHeaders headers,
             HttpStatusCode status,
             WebRequest webRequest) {
+        if (hasClientLeft(e)) {
+            return noAnswer(e);
+        }
         var request = ((ServletWebRequest) webRequest).getRequest();
         return switch (e) {
             case MethodArgumentNotValidException invalid ->
@@ -147,6 +154,19 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                 yield answer(document(problem, problem.title(), request), headers);
             }
         };
+    }
+
+    /// Returns whether the answer could not be written because the client has closed the
+    /// connection, as a page does that is left. Jackson 3 wraps that exception in one of its own,
+    /// so Spring reports it as an answer that cannot be converted.
+    private static boolean hasClientLeft(Exception e) {
+        return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                .anyMatch(AsyncRequestNotUsableException.class::isInstance);
+    }
+
+    private static @Nullable ResponseEntity<Object> noAnswer(Exception e) {
+        log.debug("the client left before it had its answer", e);
+        return null;
     }
 
     private static Stream<InvalidField> invalidFields(ParameterValidationResult result) {

@@ -1,12 +1,18 @@
 package com.winemall.starter.web;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.Http;
 import com.winemall.starter.Http.Answer;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +20,13 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -278,6 +288,24 @@ class ProblemsIT {
         assertProblem(answer, 500, "INTERNAL_ERROR", "/open/bug");
         assertThat(answer.body())
                 .doesNotContain("passwords", "Exception", "winemall", "trace", "at ");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void a_client_that_leaves_during_its_answer_is_no_error(
+            @LocalServerPort int port, @Autowired MeterRegistry meters, CapturedOutput output)
+            throws IOException {
+        try (var connection = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            var request = "GET /open/long-answer HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            connection.getOutputStream().write(request.getBytes(US_ASCII));
+            assertThat(connection.getInputStream().readNBytes(12))
+                    .asString(US_ASCII)
+                    .isEqualTo("HTTP/1.1 200");
+        }
+
+        var ended = meters.find("http.server.requests").tag("uri", "/open/long-answer");
+        await().until(() -> ended.timer() != null);
+        assertThat(output).doesNotContain("request failed");
     }
 
     @Test
