@@ -6,6 +6,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.orchestrator.audit.Fact.SagaFact;
 import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.starter.audit.AuditQueries;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
@@ -13,48 +14,48 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 @Component
 class SagaFacts {
 
-    private final JdbcClient jdbc;
+    private final AuditQueries queries;
 
-    SagaFacts(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+    SagaFacts(AuditQueries queries) {
+        this.queries = queries;
     }
 
     /// The orders whose sagas have changed.
     Set<UUID> changedSince(Instant since) {
-        return jdbc.sql("select order_id from saga where updated_at >= :since")
-                .param("since", since.atOffset(ZoneOffset.UTC))
-                .query((row, _) -> row.getObject("order_id", UUID.class))
-                .set();
+        return queries.run(jdbc ->
+                jdbc.sql("select order_id from saga where updated_at >= :since")
+                        .param("since", since.atOffset(ZoneOffset.UTC))
+                        .query((row, _) -> row.getObject("order_id", UUID.class))
+                        .set());
     }
 
     Map<UUID, SagaFact> of(Collection<UUID> orders) {
-        return jdbc
-                .sql(
-                        """
-                        select order_id, state, updated_at,
-                               (data -> 'reservation' ->> 'heldUntil')::timestamptz as held_until
-                        from saga
-                        where order_id = any(:ids::uuid[])
-                        union all
-                        select order_id, state, updated_at, null
-                        from archived_saga
-                        where order_id = any(:ids::uuid[])
-                        """)
-                .param("ids", texts(orders, id -> id))
-                .query((row, _) ->
-                        new SagaFact(
-                                row.getObject("order_id", UUID.class),
-                                SagaState.valueOf(row.getString("state")),
-                                instant(row, "updated_at"),
-                                instantOrNull(row, "held_until")))
-                .list()
-                .stream()
-                .collect(Collectors.toMap(SagaFact::orderId, saga -> saga));
+        var sagas =
+                queries.run(jdbc ->
+                        jdbc.sql(
+                                        """
+                                        select order_id, state, updated_at,
+                                               (data -> 'reservation' ->> 'heldUntil')::timestamptz as held_until
+                                        from saga
+                                        where order_id = any(:ids::uuid[])
+                                        union all
+                                        select order_id, state, updated_at, null
+                                        from archived_saga
+                                        where order_id = any(:ids::uuid[])
+                                        """)
+                                .param("ids", texts(orders, id -> id))
+                                .query((row, _) ->
+                                        new SagaFact(
+                                                row.getObject("order_id", UUID.class),
+                                                SagaState.valueOf(row.getString("state")),
+                                                instant(row, "updated_at"),
+                                                instantOrNull(row, "held_until")))
+                                .list());
+        return sagas.stream().collect(Collectors.toMap(SagaFact::orderId, saga -> saga));
     }
 }

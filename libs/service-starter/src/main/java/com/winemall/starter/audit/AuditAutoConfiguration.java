@@ -6,5 +6,11 @@ import org.springframework.context.annotation.Import;
 /// Serves a service's [Invariant], [Comparison] and [AuditFacts] beans to administrators and to the
 /// audit of the whole shop, and its [Repair] beans to administrators.
 @AutoConfiguration
-@Import({AuditController.class, CopyRepairController.class, RepairController.class, Repairs.class})
+@Import({
+    AuditController.class,
+    AuditQueries.class,
+    CopyRepairController.class,
+    RepairController.class,
+    Repairs.class
+})
 public class AuditAutoConfiguration {}

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -35,19 +34,19 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AuditController {
 
-    private final JdbcClient jdbc;
+    private final AuditQueries queries;
     private final ObjectProvider<Invariant> invariants;
     private final ObjectProvider<Comparison> comparisons;
     private final ObjectProvider<AuditChanges> changes;
     private final Map<String, AuditFacts> facts;
 
     AuditController(
-            JdbcClient jdbc,
+            AuditQueries queries,
             ObjectProvider<Invariant> invariants,
             ObjectProvider<Comparison> comparisons,
             ObjectProvider<AuditChanges> changes,
             ObjectProvider<AuditFacts> facts) {
-        this.jdbc = jdbc;
+        this.queries = queries;
         this.invariants = invariants;
         this.comparisons = comparisons;
         this.changes = changes;
@@ -73,18 +72,19 @@ class AuditController {
 
     @GetMapping("/audit/changes")
     Set<UUID> changes(@RequestParam Instant since) {
-        return changes.stream()
-                .flatMap(each ->
-                        jdbc
-                                .sql(
-                                        "select distinct id from ("
-                                                + each.query()
-                                                + ") changed (id) where id is not null")
-                                .param("since", since.atOffset(ZoneOffset.UTC))
-                                .query(UUID.class)
-                                .set()
-                                .stream())
-                .collect(toSet());
+        return changes.stream().flatMap(each -> changed(each, since).stream()).collect(toSet());
+    }
+
+    private Set<UUID> changed(AuditChanges changes, Instant since) {
+        var sql =
+                "select distinct id from ("
+                        + changes.query()
+                        + ") changed (id) where id is not null";
+        return queries.run(jdbc ->
+                jdbc.sql(sql)
+                        .param("since", since.atOffset(ZoneOffset.UTC))
+                        .query(UUID.class)
+                        .set());
     }
 
     /// @param ids returns only the facts about these; without any, all facts are returned
@@ -99,29 +99,31 @@ class AuditController {
         if (found == null) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "There are no facts named " + name);
         }
-        return jdbc.sql(found.query())
-                .params(scope(ids.isEmpty(), ids))
-                .param("after", after)
-                .param("limit", limit)
-                .query(AuditController::fact)
-                .list();
+        return queries.run(jdbc ->
+                jdbc.sql(found.query())
+                        .params(scope(ids.isEmpty(), ids))
+                        .param("after", after)
+                        .param("limit", limit)
+                        .query(AuditController::fact)
+                        .list());
     }
 
-    /// PostgreSQL plans a query for these values, and so uses an index unless `all` is true.
     private static Map<String, Object> scope(boolean all, Set<UUID> ids) {
         return Map.of("all", all, "ids", SqlArrays.texts(ids, id -> id));
     }
 
     private Check check(Invariant invariant, Map<String, Object> scope) {
+        var sql =
+                "select offender, count(*) over () as total from ("
+                        + invariant.offenders()
+                        + ") found (offender) limit :shown";
         var offenders =
-                jdbc.sql(
-                                "select offender, count(*) over () as total from ("
-                                        + invariant.offenders()
-                                        + ") found (offender) limit :shown")
-                        .params(scope)
-                        .param("shown", Check.OFFENDERS_NAMED_MAX)
-                        .query(new SimplePropertyRowMapper<>(Offender.class))
-                        .list();
+                queries.run(jdbc ->
+                        jdbc.sql(sql)
+                                .params(scope)
+                                .param("shown", Check.OFFENDERS_NAMED_MAX)
+                                .query(new SimplePropertyRowMapper<>(Offender.class))
+                                .list());
         return Check.of(
                 invariant.sentence(),
                 offenders.stream().map(Offender::offender).toList(),
