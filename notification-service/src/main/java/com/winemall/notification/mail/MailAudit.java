@@ -66,6 +66,9 @@ class MailAudit {
 
     /// The kinds of mail written about each order. Whether a mail was also sent is one of this
     /// service's own checks.
+    ///
+    /// The length selects the causes that are an order itself, and not `<order id>/…`. If it is
+    /// compared with `=`, PostgreSQL expects very few rows, and reads all mails for each page.
     @Bean
     AuditFacts toldCustomers() {
         return new AuditFacts(
@@ -75,7 +78,7 @@ class MailAudit {
                 from mail
                 where cause > :after::text
                   and (:all or cause = any(:ids::text[]))
-                  and length(cause) = length(:after::text) -- the order itself, not `<order id>/…`
+                  and length(cause) <= length(:after::text)
                   and kind in ('ORDER_ACCEPTED', 'RESERVATION_SERVED', 'OUT_OF_STOCK',
                                'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'ORDER_PAID', 'ORDER_REFUNDED',
                                'ORDER_SHIPPED')
