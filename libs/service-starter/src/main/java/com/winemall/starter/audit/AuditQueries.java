@@ -19,7 +19,8 @@ public class AuditQueries {
         this.transaction = transaction;
     }
 
-    /// Runs a query in a transaction of its own, and returns its result.
+    /// Runs a query and returns its result. If the caller has a transaction, the rest of that
+    /// transaction is planned in the same way.
     public <T> T run(Function<JdbcClient, T> query) {
         return transaction.execute(_ -> {
             jdbc.sql("set local plan_cache_mode = force_custom_plan").update();
