@@ -83,7 +83,10 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         GroupCommit.Overloaded.class
     })
     ResponseEntity<Object> unavailable(Exception e, HttpServletRequest request) {
-        log.warn("request failed: database or Kafka unavailable", e);
+        // Thousands of requests can fail in this way, so their stack traces are left out.
+        log.atWarn()
+                .addKeyValue("reason", NestedExceptionUtils.getMostSpecificCause(e).toString())
+                .log("request failed: database or Kafka unavailable");
         return answer(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment", request);
     }
 
