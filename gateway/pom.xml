@@ -40,6 +40,10 @@
       <artifactId>resilience4j-spring-boot4</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.projectreactor.addons</groupId>
+      <artifactId>reactor-pool</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
     </dependency>

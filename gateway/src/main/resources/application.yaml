@@ -123,6 +123,11 @@ winemall:
     export: 10m
     documents: 15s
     live: 5s
+  # How many requests a service gets at a time. The others wait for their turn, see RequestQueues.
+  concurrency:
+    ordinary: 32
+    credentials: 16
+    payment: 64
   tokens.keys: ${winemall.services.user-service.address}/.well-known/jwks.json
   limits:
     redis: redis://${spring.data.redis.host:127.0.0.1}:${spring.data.redis.port:16379}

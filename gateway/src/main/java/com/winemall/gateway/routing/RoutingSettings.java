@@ -3,6 +3,7 @@ package com.winemall.gateway.routing;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Positive;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,11 +15,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /// Where the services are, and how long they may take to respond.
+///
+/// @param concurrency how many requests of a profile each service gets from this gateway at a time;
+///   a profile that is absent has no limit
 @Validated
 @ConfigurationProperties("winemall")
 public record RoutingSettings(
         @NotNull @Valid Services services,
         @NotNull Map<TimeoutProfile, Duration> timeouts,
+        @NotNull Map<TimeoutProfile, @Positive Integer> concurrency,
         @DefaultValue Instances instances) {
 
     public Duration timeout(TimeoutProfile profile) {

@@ -16,14 +16,17 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// Chooses the instance that the framework's filters then call, and limits how long it may take.
+/// Lets a request wait for its turn, chooses the instance that the framework's filters then call,
+/// and limits how long that call may take.
 @Component
 class UpstreamFilter implements GlobalFilter, Ordered {
 
+    private final RequestQueues queues;
     private final LoadBalancer instances;
     private final RoutingSettings settings;
 
-    UpstreamFilter(LoadBalancer instances, RoutingSettings settings) {
+    UpstreamFilter(RequestQueues queues, LoadBalancer instances, RoutingSettings settings) {
+        this.queues = queues;
         this.instances = instances;
         this.settings = settings;
     }
@@ -35,10 +38,15 @@ class UpstreamFilter implements GlobalFilter, Ordered {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+        var upstream = Upstream.of(exchange);
+        return queues.inTurn(upstream, () -> send(upstream, exchange, chain));
+    }
+
+    private Mono<Void> send(
+            Upstream upstream, ServerWebExchange exchange, GatewayFilterChain chain) {
         URI url = exchange.getRequiredAttribute(GATEWAY_REQUEST_URL_ATTR);
         var query = url.getRawQuery();
         var target = query == null ? url.getRawPath() : url.getRawPath() + "?" + query;
-        var upstream = Upstream.of(exchange);
         var timeout = timeout(upstream.profile(), exchange);
         return instances.call(
                 upstream,

@@ -1,0 +1,94 @@
+package com.winemall.gateway.routing;
+
+import static com.winemall.gateway.routing.TimeoutProfile.EXPORT;
+import static com.winemall.gateway.routing.TimeoutProfile.ORDINARY;
+import static com.winemall.gateway.routing.TimeoutProfile.PAYMENT;
+import static com.winemall.gateway.routing.UpstreamService.ORDER_SERVICE;
+import static com.winemall.gateway.routing.UpstreamService.PRODUCT_SERVICE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+
+class RequestQueuesTest {
+
+    private static final Upstream ORDERS = new Upstream(ORDER_SERVICE, ORDINARY);
+
+    private final MeterRegistry meters = new SimpleMeterRegistry();
+    private final RequestQueues queues =
+            new RequestQueues(
+                    new RoutingSettings(null, Map.of(), Map.of(ORDINARY, 2, PAYMENT, 2), null),
+                    meters);
+
+    /// The responses to the requests that have reached a service, in the order in which they did.
+    private final Map<String, CompletableFuture<String>> sent = new LinkedHashMap<>();
+
+    @Test
+    void requests_beyond_the_limit_are_sent_in_their_order_as_others_end() {
+        var first = request(ORDERS, "a");
+        Stream.of("b", "c", "d", "e").forEach(name -> request(ORDERS, name));
+        assertThat(sent.keySet()).containsExactly("a", "b");
+        assertThat(meters.get("winemall.requests.waiting").gauge().value()).isEqualTo(3);
+
+        sent.get("a").complete("done");
+        sent.get("b").completeExceptionally(new IOException("connection reset"));
+
+        assertThat(first).isCompletedWithValue("done");
+        assertThat(sent.keySet()).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void a_client_that_leaves_gives_up_its_permit_or_its_place() {
+        var served = request(ORDERS, "a");
+        request(ORDERS, "b");
+        var waiting = request(ORDERS, "c");
+        request(ORDERS, "d");
+
+        waiting.cancel(true);
+        served.cancel(true);
+
+        assertThat(sent.keySet()).containsExactly("a", "b", "d");
+    }
+
+    @Test
+    void a_queue_holds_up_neither_other_services_nor_other_kinds_of_requests() {
+        Stream.of("a", "b", "c").forEach(name -> request(ORDERS, name));
+
+        request(new Upstream(PRODUCT_SERVICE, ORDINARY), "wine");
+        request(new Upstream(ORDER_SERVICE, PAYMENT), "payment");
+        Stream.of("x", "y", "z")
+                .forEach(name -> request(new Upstream(ORDER_SERVICE, EXPORT), name));
+
+        assertThat(sent.keySet()).containsExactly("a", "b", "wine", "payment", "x", "y", "z");
+    }
+
+    @Test
+    void a_full_queue_refuses_at_once() {
+        var accepted =
+                IntStream.range(0, 5_002).mapToObj(i -> request(ORDERS, "request " + i)).toList();
+
+        var refused = request(ORDERS, "one too many");
+
+        assertThat(refused).isCompletedExceptionally();
+        assertThat(accepted).noneMatch(CompletableFuture::isDone);
+        assertThat(sent).hasSize(2);
+        accepted.reversed().forEach(request -> request.cancel(true));
+    }
+
+    private CompletableFuture<String> request(Upstream upstream, String name) {
+        return queues.inTurn(
+                        upstream,
+                        () ->
+                                Mono.fromFuture(
+                                        sent.computeIfAbsent(name, _ -> new CompletableFuture<>())))
+                .toFuture();
+    }
+}
