@@ -124,7 +124,7 @@ winemall:
     documents: 15s
     live: 5s
   # How many requests a service gets at a time. The others wait for their turn, see RequestQueues.
-  concurrency:
+  requests-at-once-max:
     ordinary: 32
     credentials: 16
     payment: 64

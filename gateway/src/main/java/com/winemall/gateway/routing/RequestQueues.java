@@ -32,7 +32,7 @@ class RequestQueues {
     private final MeterRegistry meters;
 
     RequestQueues(RoutingSettings settings, MeterRegistry meters) {
-        this.limits = settings.concurrency();
+        this.limits = settings.requestsAtOnceMax();
         this.meters = meters;
     }
 

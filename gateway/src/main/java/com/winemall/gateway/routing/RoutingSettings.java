@@ -16,14 +16,14 @@ import org.springframework.validation.annotation.Validated;
 
 /// Where the services are, and how long they may take to respond.
 ///
-/// @param concurrency how many requests of a profile each service gets from this gateway at a time;
-///   a profile that is absent has no limit
+/// @param requestsAtOnceMax how many requests of a profile each service gets from this gateway at a
+///   time; a profile that is absent has no limit
 @Validated
 @ConfigurationProperties("winemall")
 public record RoutingSettings(
         @NotNull @Valid Services services,
         @NotNull Map<TimeoutProfile, Duration> timeouts,
-        @NotNull Map<TimeoutProfile, @Positive Integer> concurrency,
+        @NotNull Map<TimeoutProfile, @Positive Integer> requestsAtOnceMax,
         @DefaultValue Instances instances) {
 
     public Duration timeout(TimeoutProfile profile) {
