@@ -21,7 +21,7 @@ type Props = {
   present?: Known | undefined;
   /** Staff are not offered their own earlier addresses. */
   isForStaff?: boolean;
-  /** Only staff change the country of a paid order. */
+  /** Whether the country cannot be changed. Only staff may change the country of a paid order. */
   isCountryFixed?: boolean;
 };
 
@@ -41,7 +41,7 @@ export function AddressFields({ present, isForStaff, isCountryFixed }: Props) {
     return <progress aria-label={text.loading} />;
   }
 
-  // An address in another country would be refused.
+  // If the country is fixed, only that one is offered, because the API would refuse any other.
   const home = present?.address?.country;
   const countries = isCountryFixed && home ? [home] : (rules.data?.countries ?? []);
   const earlier = (loaded.data ?? []).filter(({ address }) => countries.includes(address.country));

@@ -5,7 +5,7 @@ import type { Sales } from "./sales";
 
 type Props = { of: Wine } & Sales;
 
-/** How many bottles this customer can get, or from when. */
+/** Shows how many bottles this customer can get, or when the wine goes on sale. */
 export function Availability(props: Props) {
   const [figure, words] = describe(props);
   return (

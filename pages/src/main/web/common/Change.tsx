@@ -7,7 +7,10 @@ import { useAction } from "./useAction";
 type Props = {
   title: string;
   button: string;
-  /** Shown after the change, if nothing else on the page shows it. */
+  /**
+   * A confirmation to show after the change. Set it if the change is not otherwise visible on the
+   * page.
+   */
   done?: string;
   isDangerous?: boolean;
   /**

@@ -12,13 +12,17 @@ const FIRST = 20;
 const MAX = 100;
 const UNTIL_TYPED = 250;
 
-/** The choices of one filter with the numbers of their wines. A long list can be searched. */
+/**
+ * Lists the choices of one filter, each with its number of matching wines. A long list can be
+ * searched.
+ */
 export function FacetChoices({ facet, search, choose }: ChoicesProps) {
   const [find, setFind] = useState("");
   const [size, setSize] = useState(FIRST);
   const group = useRef<HTMLDivElement>(null);
   const timer = useRef(0);
-  // The group takes the focus, and not its field, because that would open a phone's keyboard.
+  // The focus goes to the group instead of its search field, because focusing the field would open
+  // a phone's keyboard.
   useEffect(() => group.current!.focus({ preventScroll: true }), []);
 
   const of = facet === "bottleMl" ? "BOTTLE_ML" : facet.toUpperCase();

@@ -7,7 +7,9 @@ import { useQuery } from "./router";
 const { producer, vintage, size } = messages.wine.facts;
 const { country, region, grape } = messages.shelf;
 
-/** The labels of the filters, by their parameters in the address and in the API. */
+/**
+ * The labels of the filters. Each key is the filter's parameter in the page's URL and in the API.
+ */
 export const FACETS = { country, region, grape, producer, vintage, bottleMl: size };
 
 export type Facet = keyof typeof FACETS;
@@ -20,8 +22,10 @@ export type ChoicesProps = {
   choose: (value: string) => void;
 };
 
-/** The address has a choice as its name in the reader's language, so it needs no request to be
- * shown. */
+/**
+ * Returns the label of a chosen value. The URL already holds the value as a name in the reader's
+ * language, so no request is needed to show it.
+ */
 export const choiceLabel = (facet: Facet, value: string) =>
   facet === "bottleMl" ? volume(Number(value)) : value;
 

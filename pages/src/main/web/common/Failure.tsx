@@ -3,7 +3,7 @@ import type { Problem } from "./session";
 import { adultCheck } from "./member";
 import { ResendLink } from "./ResendLink";
 
-/** An error message with the next step. */
+/** Shows an error message that also tells the user what to do next. */
 export function Failure({ of: problem }: { of: Problem | undefined }) {
   if (!problem) return null;
   const known: Record<string, string> = messages.problems;

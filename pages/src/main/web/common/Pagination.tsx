@@ -2,8 +2,8 @@ import { messages } from "../messages";
 import { useQuery } from "./router";
 
 /**
- * Links to the first page, the last page and the neighbours of the current one. The page is the
- * parameter `page` of the address, and counts from 0.
+ * Links to the first page, the last page and the neighbours of the current one. The page number is
+ * in the URL parameter `page`, and counts from 0.
  */
 export function Pagination({ number, pages }: { number: number; pages: number }) {
   const [query] = useQuery();

@@ -18,11 +18,11 @@ type Props = {
   first?: ComponentChildren;
   /** The text field. */
   Words?: ComponentType<WordsProps>;
-  /** Further fields. Their names are parameters in the address. */
+  /** Further fields. The name of each field becomes a parameter in the page's URL. */
   children?: ComponentChildren;
 };
 
-/** A search form. Each change of a field changes the address. */
+/** A search form that updates the page's URL whenever a field changes. */
 export function SearchForm({ label, hint, first, Words = PlainField, children }: Props) {
   const [query, change] = useQuery();
   const words = useRef<HTMLInputElement>(null);
@@ -77,7 +77,7 @@ export function SearchForm({ label, hint, first, Words = PlainField, children }:
 
 type Options = [value: string, label: string][];
 
-/** A select field of a search. Its value is in the address. */
+/** A select field of a search form. Its value is kept in the page's URL. */
 export function Select(props: { name: string; label: string; options: Options }) {
   const [query] = useQuery();
   return (

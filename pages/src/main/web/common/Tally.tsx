@@ -1,4 +1,7 @@
-/** One mark for each bottle, or for each five seconds. Large numbers have no marks. */
+/**
+ * Draws a count as tally marks, where a mark stands for one bottle or for five seconds. It draws
+ * nothing if there would be too many marks.
+ */
 export function Tally(props: { count: number; of?: number; ticks?: boolean }) {
   const of = props.of ?? props.count;
   if (of < 1 || of > 150) return null;

@@ -210,7 +210,10 @@ function styleOf({ country, region }: DrawnWine, random: Random) {
   return random.of(styles);
 }
 
-/** A picture above, the name in the middle, origin and year below, in a frame. */
+/**
+ * Draws a framed label with a picture at the top, the name in the middle, and the origin and year
+ * below.
+ */
 function classic(label: Label, wine: DrawnWine, random: Random, motif: Motif) {
   const { x, y, width, height, ink, second } = label;
   const upper = height * 0.3;
@@ -225,7 +228,10 @@ function classic(label: Label, wine: DrawnWine, random: Random, motif: Motif) {
   );
 }
 
-/** The year first and large, the name between two lines, the producer at the bottom. */
+/**
+ * Draws a label with a large year at the top, the name between two lines, and the producer at the
+ * bottom.
+ */
 function yearFirst(label: Label, wine: DrawnWine) {
   const { x, y, width, height, ink, second } = label;
   return (
@@ -241,7 +247,7 @@ function yearFirst(label: Label, wine: DrawnWine) {
   );
 }
 
-/** A picture over the whole width, the name under it. */
+/** Draws a label with a picture across its whole width and the name below it. */
 function landscape(label: Label, wine: DrawnWine, random: Random, motif: Motif) {
   const { y, width, height, ink, second } = label;
   const name = fit(wine.name, width - 12, height * 0.42, 14.5, 7);
@@ -254,7 +260,7 @@ function landscape(label: Label, wine: DrawnWine, random: Random, motif: Motif) 
   );
 }
 
-/** The year in two large pairs of digits, the name at the bottom. */
+/** Draws a label with the year as two large pairs of digits and the name at the bottom. */
 function numerals(label: Label, wine: DrawnWine, random: Random) {
   if (!wine.vintage) return classic(label, wine, random, crest);
   const { x, y, width, height, ink, second } = label;

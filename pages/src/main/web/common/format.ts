@@ -42,7 +42,7 @@ const unit = (of: "milliliter" | "liter") =>
   new Intl.NumberFormat(locale, { style: "unit", unit: of }).format;
 const millilitres = unit("milliliter");
 const litres = unit("liter");
-/** 750 ml, 1.5 l */
+/** Formats a volume, such as "750 ml" or "1.5 l". */
 export const volume = (ml: number) => (ml < 1000 ? millilitres(ml) : litres(ml / 1000));
 
 /** 14:09 */
@@ -71,7 +71,7 @@ export const isSameDay = (a: string | number, b: string | number) => longDay(a) 
 export const deadline = (at: string) =>
   isSameDay(at, now()) ? time(at) : `${longDay(at)} ${time(at)}`;
 
-/** 10 minutes, 24 hours, 3 days; rounded down. */
+/** Formats a duration, rounded down, such as "10 minutes", "24 hours" or "3 days". */
 export function duration(seconds: number) {
   const [unit, length] =
     seconds >= 259_200
@@ -96,7 +96,7 @@ export function secondsOf(iso: string) {
 
 const ordinals = new Intl.PluralRules(locale, { type: "ordinal" });
 const endings: Record<string, string> = { one: "st", two: "nd", few: "rd", other: "th" };
-/** st, nd, rd, th; 번째 */
+/** Returns the ending of an ordinal number: st, nd, rd or th in English, and 번째 in Korean. */
 export const ordinalEnding = (place: number) =>
   language === "ko" ? "번째" : endings[ordinals.select(place)]!;
 export const ordinal = (place: number) => number(place) + ordinalEnding(place);

@@ -22,7 +22,10 @@ type Frame =
   | { type: "watching"; now: number }
   | { type: "resync" };
 
-/** Is called with each change. It is called without one if changes may have been missed. */
+/**
+ * A listener is called with each change. It is called without an argument if changes may have been
+ * missed.
+ */
 type Listener = (change?: Change) => void;
 
 /**
@@ -35,8 +38,8 @@ const RETRY_MAX = 10_000;
 
 /**
  * If an entry has no answer after this many milliseconds, the connection counts as dead and the
- * entry is sent as an HTTP request. A shop that is only slow must have answered by then, because
- * the requests of a whole crowd would make it slower still.
+ * entry is sent as an HTTP request. The timeout has to be long enough for a shop that is merely
+ * slow, because HTTP requests from all waiting customers would make it slower still.
  */
 const ANSWER_TIMEOUT = 40_000;
 
@@ -161,7 +164,7 @@ async function connect() {
   opened.onclose = () => {
     if (socket !== opened) return;
     disconnect();
-    // Random, so that pages do not reconnect all at once after a restart.
+    // The delay is random, so that the pages do not all reconnect at once after a restart.
     const wait = (0.25 + Math.random() * 0.75) * Math.min(RETRY_MAX, 2000 * 2 ** retries++);
     timer = setTimeout(() => {
       tell();

@@ -47,7 +47,8 @@ export async function logIn(credentials: Credentials, then: string | null) {
 export async function enter(then: string | null) {
   const member = await get<Member>("/api/users/me");
   remember(member);
-  // The first administrator did not choose the account's language, so a new shop keeps the browser's.
+  // Until the shop has opened, the pages stay in the browser's language, because the first
+  // administrator never chose the language of their account.
   if (shop.open && !isLanguageChosen()) speak(member.locale);
   load(inShop(then));
 }

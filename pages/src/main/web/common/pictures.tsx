@@ -9,7 +9,7 @@ type Size = Pick<Wine, "bottleMl" | "packSize">;
 
 const USUAL_ML = 750;
 
-/** 750 ml, 6 × 1.5 l */
+/** Formats the size of a bottle or a case, such as "750 ml" or "6 × 1.5 l". */
 export const sizeOf = ({ bottleMl = USUAL_ML, packSize = 1 }: Size) =>
   packSize > 1 ? `${packSize} × ${volume(bottleMl)}` : volume(bottleMl);
 

@@ -20,9 +20,11 @@ export const postOnce = <T>(path: string, body: unknown, headers: Record<string,
 export const payOnce = (path: string, body: unknown) =>
   once(path, body, (key) => post(path, body, key, {}), PAYMENT_ATTEMPTS);
 
-/** Like [postOnce], for an entry to a release or the claim of a coupon. It travels on the page's
- * connection if there is one.
- * @param ticket from the waiting room */
+/**
+ * Like [postOnce], for an entry to a release or the claim of a coupon. The request is sent over the
+ * page's WebSocket if that is connected.
+ * @param ticket the ticket that the waiting room gave to the customer
+ */
 export const enterOnce = <T>(path: string, body: object, ticket?: string) =>
   once(path, body, async (key) => {
     const answer = await enter({ path, ...body, key, ticket });

@@ -17,7 +17,10 @@ if (element) {
   observe(middle, Date.now() - performance.now() - 500, Date.now() + 500);
 }
 
-/** The answer that came with the document, as long as the visitor has not left its page. */
+/**
+ * Returns the API response that was embedded in the HTML document. These responses are discarded
+ * once the visitor navigates to another page.
+ */
 export function preloaded<T>(path = "") {
   if (location.pathname !== page) answers = {};
   return answers[path] as T | undefined;

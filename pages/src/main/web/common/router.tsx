@@ -76,7 +76,10 @@ export function load(to: string) {
   location.replace(to);
 }
 
-/** The query of the address. Changing it does not leave the page. */
+/**
+ * Returns the query parameters of the page's URL, and a function that changes them without leaving
+ * the page.
+ */
 export function useQuery(): [URLSearchParams, (changes: Record<string, string>) => void] {
   const { pathname, search } = url.use();
   const change = (changes: Record<string, string>) => {

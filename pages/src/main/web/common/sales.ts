@@ -1,9 +1,15 @@
 import type { OwnAllocation, SaleEvent, Wine } from "./api";
 
-/** The sales in which a customer can get a wine, apart from the shelf. */
+/**
+ * The release and the allocation through which a customer can get a wine, besides ordering it from
+ * the ordinary stock.
+ */
 export type Sales = { release?: SaleEvent | undefined; share?: OwnAllocation | undefined };
 
-/** A sold-out release still has its queue, or bottles for a later tier. */
+/**
+ * Whether a customer may still get bottles from a release. Even a sold-out release may have a
+ * queue, or bottles for a later tier.
+ */
 const hasChances = ({ status, waitingLine, tiers }: SaleEvent) =>
   status === "SOLD_OUT" ? waitingLine || !!tiers : status !== "CLOSED";
 

@@ -19,9 +19,9 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   challenge?: { challenge: string; salt: string; maxnumber: number };
   /** The address has an imported account that its owner has not claimed. */
   unclaimed?: boolean;
-  /** When the refusal ends. */
+  /** The time until which such requests are refused. */
   until?: string;
-  /** Seconds, from `Retry-After`. */
+  /** The number of seconds to wait, from the header `Retry-After`. */
   retryAfter?: number;
 };
 
@@ -38,7 +38,7 @@ export class Refused extends Error {
 
 /** There was no answer, or the service was unavailable: the same request may succeed later. */
 export class Away extends Error {
-  /** @param retryAfter seconds, from `Retry-After` */
+  /** @param retryAfter the number of seconds to wait, from the header `Retry-After` */
   constructor(readonly retryAfter?: number) {
     super();
   }
@@ -63,7 +63,7 @@ export async function refresh(seen = expiry()) {
   const refreshOnce = async () => {
     if (seen !== undefined && seen === expiry()) await send("POST", "/api/session/refresh");
   };
-  // There are no locks on plain HTTP, except on localhost.
+  // Browsers do not offer the Web Locks API on plain HTTP, except on localhost.
   await (navigator.locks?.request("session", refreshOnce) ?? refreshOnce());
 }
 

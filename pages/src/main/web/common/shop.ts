@@ -1,4 +1,7 @@
-/** Who sells, and under which terms: `GET /api/shop`, which the server also writes into each page. */
+/**
+ * The seller's details and the shop's terms. This is the response of `GET /api/shop`, which the
+ * server also writes into each page.
+ */
 export type Shop = {
   name: string;
   representative?: string;
@@ -24,9 +27,11 @@ export type Shop = {
   logo?: string;
   /** The merchant's colour, as `#rrggbb`. */
   accent?: string;
-  /** The custom properties of `tokens.css` that follow from it, adjusted for contrast. */
+  /**
+   * The custom properties of `tokens.css` that are derived from `accent` and adjusted for contrast.
+   */
   colours?: Record<string, string>;
-  /** A few lines and the path of a picture for the first page. */
+  /** The welcome text of the first page. `picture` is the path of the picture that goes with it. */
   intro?: { ko: string; en: string };
   picture?: string;
   /** False until the merchant has opened the shop. */

@@ -11,7 +11,10 @@ export type Loaded<T> = {
   reload: () => Promise<void>;
 };
 
-/** The last answers, so that the back button shows its page at once. */
+/**
+ * Caches the last response for each path, so that a page appears at once when the visitor goes back
+ * to it.
+ */
 const answers = new Map<string, unknown>();
 
 /**
@@ -34,11 +37,12 @@ const POLL = { Priority: "u=7" };
 const FINAL = [401, 403, 404, 410];
 
 /**
- * Loads an answer of the API, unless it came with the document. Loads it again when `path` changes,
- * when the page becomes visible, and while the shop is down.
+ * Loads a response of the API, unless it was embedded in the HTML document. It is loaded again when
+ * `path` changes, when the page becomes visible, and while the shop is down.
  *
- * @param pace returns the milliseconds until the next request, if any
- * @param isWatched whether a connected page has the answer pushed, instead of asking at that pace
+ * @param pace returns the milliseconds until the next poll, or undefined to stop polling
+ * @param isWatched whether changes are pushed over the WebSocket while it is connected, in which
+ *   case the page does not poll
  */
 export function useLoaded<T>(
   path: string | undefined,
@@ -63,7 +67,8 @@ export function useLoaded<T>(
     let timer = 0;
     let retry = RETRY.first;
 
-    // Random, so that thousands of open pages do not send their requests at the same moment.
+    // The delay is random, so that thousands of open pages do not send their requests at the same
+    // moment.
     const loadAfter = (wait: number | undefined, atLeast = 0) => {
       clearTimeout(timer);
       if (!wait || !isCurrent || isPushed) return;

@@ -6,8 +6,8 @@ import { Away, call, Refused, type Problem } from "./session";
 type Answer = { quote?: Quote; problem?: Problem };
 
 /**
- * Asks order-service what the order would cost without some of its bottles. The answer is empty
- * without a request, and while the request is under way.
+ * Asks order-service what the order would cost without some of its bottles. Returns an empty object
+ * if `request` is undefined, and while the response has not arrived.
  */
 export function useQuote(order: Order, request: Api["NewQuote"] | undefined): Answer {
   const key = request && JSON.stringify([order.id, order.total, order.status, request]);

@@ -4,10 +4,15 @@ import { language } from "./language";
 const inLanguage = <T>(text: T, korean: T | null | undefined) =>
   language === "ko" ? (korean ?? text) : text;
 
-/** The texts of a wine in the reader's language, where the merchant entered it. */
+/**
+ * These functions return a wine's texts in the reader's language, if the merchant has entered them
+ * in that language.
+ */
 const nameOf = (wine: Pick<Wine, "name" | "nameKo">) => inLanguage(wine.name, wine.nameKo);
-/** Producer, name, vintage and size, as product-service writes them. A wine that an earlier version
- * has put into the basket has only its name. */
+/**
+ * Returns the title that product-service builds from producer, name, vintage and size. A wine that
+ * an earlier version put into the basket has no title, so its name is used instead.
+ */
 export const titleOf = (wine: Wine) => inLanguage(wine.title, wine.titleKo) ?? nameOf(wine);
 
 /** The title that the wine had when it was ordered. It is empty until the stock is reserved. */

@@ -23,7 +23,7 @@ const differenceColumns: Column<PaymentDifference>[] = [
   { title: text.since, cell: ({ foundAt }) => <Since at={foundAt} />, isAmount: true },
 ];
 
-/** The invariants with the compared values. Broken ones come first. */
+/** Lists the audit's rules with the values that were compared. Broken rules come first. */
 export function AuditPage() {
   const latest = useLoaded<Findings>("/api/audit/latest", () => 15_000);
   const [own, setOwn] = useState<Check[]>();

@@ -6,7 +6,7 @@ import { text } from "./text";
 
 type Props = {
   title: string;
-  /** Beside the title. */
+  /** Content that is shown beside the title. */
   aside?: ComponentChildren;
   children?: ComponentChildren;
 };

@@ -37,7 +37,8 @@ export function Chart({ at, series, time, format = number, labelsBars = false }:
   const plot = useRef<uPlot>();
   const [isOpen, setOpen] = useState(false);
 
-  // Each series is drawn over the next one, which includes its values.
+  // To stack the bars, each series is drawn as a running total. The tallest bars are drawn first,
+  // and the shorter ones cover their lower parts.
   const data = [at.map((it) => Date.parse(it) / 1000)] as uPlot.AlignedData & number[][];
   const tops = at.map((_, index) =>
     series.reduce<number[]>(
@@ -80,7 +81,7 @@ export function Chart({ at, series, time, format = number, labelsBars = false }:
               Math.max(40, ...(values ?? []).map((it) => 16 + CHARACTER_WIDTH * it.length)),
           },
         ],
-        // Half a bar of space on both sides.
+        // The axis leaves half a bar of space at each end.
         scales: {
           x: {
             range: (plot, min, max) => {

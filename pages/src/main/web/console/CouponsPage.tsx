@@ -86,7 +86,7 @@ export function CouponsPage() {
 function DiscountFields() {
   const [isPercent, setPercent] = useState(false);
   const kinds = useRef<HTMLFieldSetElement>(null);
-  // Emptying the form chooses the first kind again, and fires no change.
+  // Resetting the form selects the first kind of discount again, but fires no `change` event.
   useEffect(() => kinds.current!.form!.addEventListener("reset", () => setPercent(false)), []);
   return (
     <>

@@ -12,7 +12,10 @@ import { text } from "./text";
 
 const PATH = "/api/databases";
 
-/** The last answer, which the verdict of the system page shares with the notices. */
+/**
+ * The last loaded state of the databases. The notices and the heading of the system page both read
+ * it.
+ */
 const known = createStore<Database[]>([]);
 
 const moment = (at: string) => `${day(at)} ${seconds(at)}`;
@@ -20,7 +23,10 @@ const moment = (at: string) => `${day(at)} ${seconds(at)}`;
 const rewound = (databases: Database[]) =>
   databases.flatMap(({ service, rewind }) => (rewind ? [{ service, ...rewind }] : []));
 
-/** Several services may use one server, so only the largest difference is kept for each. */
+/**
+ * Returns the largest clock difference for each server, because several services may report the
+ * same server.
+ */
 function differingClocks(databases: Database[]) {
   const clocks = databases
     .flatMap(({ service, differingClocks }) => differingClocks.map((it) => ({ service, ...it })))
@@ -28,7 +34,7 @@ function differingClocks(databases: Database[]) {
   return [...new Map(clocks.map((clock) => [clock.server, clock])).values()];
 }
 
-/** Describes in a few words each what is wrong with the databases. */
+/** Returns a short description of each fault of the databases. */
 export function useDatabaseFaults() {
   const databases = known.use();
   const rewinds = rewound(databases).length;

@@ -9,7 +9,10 @@ type Props = Record<"name" | "path" | "detail", string> & {
   list: string;
 };
 
-/** Deletes what was made by mistake. The API refuses if something depends on it. */
+/**
+ * A button that deletes something that was created by mistake. The API refuses the deletion if
+ * other data depends on it.
+ */
 export const DeleteButton = ({ name, path, detail, list }: Props) => (
   <ConfirmButton
     label={text.undo.delete}

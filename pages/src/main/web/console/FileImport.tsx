@@ -12,7 +12,7 @@ import { text } from "./text";
 type Preview = Api["FilePreview"];
 type Column = Api["FileColumn"];
 
-/** A file with the merchant's choice of columns, as the calls of an import take it. */
+/** A file and the merchant's choice of columns, in the form that the import's API calls expect. */
 export type ChosenFile = {
   name: string;
   body: Blob;
@@ -22,16 +22,22 @@ export type ChosenFile = {
 };
 
 type Props = {
-  /** The call that answers a file with its `FilePreview`. */
+  /** The API path that takes a file and returns its `FilePreview`. */
   columnsPath: string;
   label: string;
   hint: string;
   /** The label of each field, by its name in the API. */
   fields: Record<string, string>;
-  /** If given, other fields are shown only if they have a column, or on request. */
+  /**
+   * The fields that are always shown. If this is set, any other field is shown only if a column is
+   * assigned to it or the merchant asks to see it.
+   */
   mainFields?: string[];
   button: string;
-  /** Is given the file, and the values of the inputs in `children`. A refusal is shown. */
+  /**
+   * Called with the file and the values of the inputs in `children`. If the API refuses the
+   * request, the form shows the reason.
+   */
   action: (file: ChosenFile, inputs: Record<string, string>) => Promise<unknown>;
   /** Is called when the file or a column changes, so that an earlier result can be removed. */
   onChange?: () => void;

@@ -16,7 +16,7 @@ const PATH = "/api/audit/findings";
 
 type Props = { finding: Finding; update: (it: Finding) => void };
 
-/** The services record an operator's id after the name. */
+/** Removes the id that the services append to an operator's name. */
 const nameOf = (operator: string) => operator.replace(/ \([\da-f-]{36}\)$/, "");
 
 const columns: Column<Finding>[] = [
@@ -62,7 +62,8 @@ export function FindingList({ checkedAt }: { checkedAt: string | undefined }) {
   return (
     <Rows<Finding>
       title={text.findings}
-      // Each audit changes the fragment, which starts the list afresh. Browsers do not send it.
+      // The URL fragment changes with each audit, which reloads the list from scratch. Browsers do
+      // not send fragments to the server.
       path={`${PATH}?${search}&size=50#${checkedAt}`}
       idOf={({ id }) => id}
       columns={columns}

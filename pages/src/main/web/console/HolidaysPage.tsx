@@ -18,7 +18,7 @@ const DAY = 86_400_000;
 
 type Closure = Api["Closure"];
 
-/** The day in the shop's zone, for a form. */
+/** Returns the date in the shop's time zone, formatted for a date field. */
 const dayOf = (at: number) => minuteOf(new Date(at).toISOString()).slice(0, 10);
 
 /** Closes the shop for whole days, and opens it again. */

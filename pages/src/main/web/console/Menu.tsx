@@ -68,8 +68,10 @@ function entriesOf(group: Group, offered: FulfilmentTypes | undefined): Entry[] 
     : entries;
 }
 
-/** The entry to which a page belongs: the one with the longest address that the page's begins with.
- * The first page's address begins every other one, so it has to match exactly. */
+/**
+ * Returns the menu entry to which a page belongs, which is the one whose path is the longest prefix
+ * of the page's path. The first page's path is a prefix of all others, so it has to match exactly.
+ */
 const closestTo = (pathname: string, entries: Entry[]) =>
   entries
     .filter(({ href }) => (href === paths.overview ? pathname === href : pathname.startsWith(href)))

@@ -3,7 +3,7 @@ import { useId } from "preact/hooks";
 
 type Props = {
   title: ComponentChildren;
-  /** Number of the board's twelve columns. */
+  /** How many of the board's twelve columns the section takes. */
   span?: number;
   /** Shown at the end of the heading's line. */
   aside?: ComponentChildren;

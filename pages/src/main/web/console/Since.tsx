@@ -5,7 +5,7 @@ import { text } from "./text";
 
 const MINUTE = 60_000;
 
-/** 8 ms, 42 s, 5 min */
+/** Formats a duration, such as "8 ms", "42 s" or "5 min". */
 export function durationOf(milliseconds: number): string {
   if (milliseconds < 1000) return `${Math.max(0, Math.round(milliseconds))} ms`;
   if (milliseconds < MINUTE) return `${Math.floor(milliseconds / 1000)} s`;

@@ -55,7 +55,7 @@ import { Board } from "./Board";
  * without a page a compile error.
  */
 const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]> = {
-  // A new shop greets its administrator with the checklist.
+  // Until the shop has opened, an administrator's first page is the opening checklist.
   overview: ["overview", () => (!shop.open && may("opening") ? <OpeningPage /> : <TodayPage />)],
   customers: ["customers", CustomersPage],
   customer: ["customers", CustomerPage],

@@ -4,7 +4,10 @@ import { day, isInWon, longDay, number, ordinal, time, money } from "../common/f
 
 const plural = (count: number, one: string, many: string) => (count === 1 ? one : many);
 const bottles = (count: number) => plural(count, "1 bottle", `${number(count)} bottles`);
-/** Bottles, or cases if each unit has several bottles. */
+/**
+ * Formats a quantity as a number of bottles, or as a number of cases if each unit has several
+ * bottles.
+ */
 const units = (count: number, pack = 1) =>
   pack > 1 ? `${number(count)} ${plural(count, "case", "cases")} of ${pack}` : bottles(count);
 const unit = (pack = 1): string => (pack > 1 ? "case" : "bottle");

@@ -12,7 +12,10 @@ import { withProvider } from "./script";
 
 const PATH = "/api/users/me/identification";
 
-/** Opens the identification agency's window. The browser comes back with what was verified. */
+/**
+ * Opens the identification agency's window. The agency then sends the browser back to this page
+ * with the result.
+ */
 export function IdentifyPage() {
   const query = new URLSearchParams(location.search);
   const [refusal, setRefusal] = useState(query.has("code") ? "" : undefined);

@@ -32,8 +32,11 @@ export async function openIdentification(parameters: Record<string, string>) {
   return refusalIn(response);
 }
 
-/** The request suits all Korean payment companies: see the table in docs/payments.md. The browser
- * comes back to this page with what the customer approved. */
+/**
+ * Prepares a payment request that works with all Korean payment companies (see the table in
+ * docs/payments.md). PortOne sends the browser back to this page with the payment that the customer
+ * approved.
+ */
 export async function preparePortOne(
   id: string,
   { amount, parameters = {} }: PaymentSession,

@@ -13,7 +13,7 @@ export const loadScript = (address: string) =>
     document.head.append(script);
   });
 
-/** Waits until something of a provider has loaded, with a timeout. */
+/** Waits until a provider's script or form has loaded, and fails after a timeout. */
 export const loaded = (load: (resolve: () => void, reject: (cause: unknown) => void) => void) =>
   new Promise<void>((resolve, reject) => {
     setTimeout(() => reject(new Error("timeout")), LOADS_WITHIN);

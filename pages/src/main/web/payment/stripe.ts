@@ -47,6 +47,9 @@ export async function prepareStripe(
   };
 }
 
-/** Stripe's fields are always light, and take a single colour. */
+/**
+ * Returns the accent colour of the light theme, because Stripe's fields are always light and take a
+ * single colour instead of a pair.
+ */
 const lightAccent = () =>
   /#\w+/.exec(getComputedStyle(document.documentElement).getPropertyValue("--accent"))![0];

@@ -5,7 +5,10 @@ import { url } from "../common/router";
 import { openingTexts as text } from "../messages/opening";
 import { Welcome } from "./shelf/Welcome";
 
-/** The pages that sell. The others stay, so that staff can sign in and visitors can read the terms. */
+/**
+ * Matches the pages that sell wine, which visitors cannot see before the opening. The other pages
+ * stay available, so that staff can sign in and visitors can read the terms.
+ */
 const SELLING = /^\/($|products|events|allocations|basket|coupons)/;
 
 /** Shows staff the shop as it will be, and tells visitors that it opens soon. */

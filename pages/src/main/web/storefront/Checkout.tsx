@@ -15,7 +15,10 @@ import { useAction } from "../common/useAction";
 import { useCouponChoice, type CouponChoice } from "./useCouponChoice";
 import { fulfilmentIn, useFulfilmentChoice } from "./useFulfilmentChoice";
 
-/** The saga usually decides at once, so this avoids showing a page that only says "pending". */
+/**
+ * Asks the API to wait for the saga's decision. That usually comes at once, so the customer is
+ * spared a page that only says "pending".
+ */
 const WAIT_FOR_OUTCOME = { Prefer: "wait=3" };
 
 /** Places the order and opens its page. */
@@ -36,7 +39,10 @@ type Props = {
   onLogin: () => void;
 };
 
-/** Coupon, fulfilment, amount, and the button that places the order. */
+/**
+ * Shows the choice of coupon and fulfilment, the amount to pay, and the button that places the
+ * order.
+ */
 export function Checkout({
   lines,
   label = messages.checkout.order,

@@ -4,7 +4,7 @@ import { announce } from "../common/announce";
 
 type Props = {
   title: string;
-  /** Whether the status is final, so that no time is running. */
+  /** Whether the status is final, so that there is no deadline to count down to. */
   settled?: boolean;
   /**
    * Whether the panel contains form fields, which must keep their values when the title changes.

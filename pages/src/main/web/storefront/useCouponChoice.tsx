@@ -23,7 +23,7 @@ export function useCouponChoice(subtotal: number) {
     )
     .sort((a, b) => discountOf(b, subtotal) - discountOf(a, subtotal));
   const [choice, choose] = useState<string>();
-  // By default the coupon with the highest discount.
+  // The coupon with the highest discount is chosen by default.
   const coupon =
     choice === "" ? undefined : (usable.find(({ code }) => code === choice) ?? usable[0]);
   const field = usable.length > 0 && (

@@ -4,11 +4,14 @@ import { useLoaded } from "../../common/useLoaded";
 import type { Allocation } from "../api";
 import { text } from "../text";
 
-/** The value of the field as the API takes it. */
+/** Converts the field's value to the form that the API expects. */
 export const leftoverOf = (chosen: string): Allocation["leftover"] =>
   chosen === "SALE" || chosen === "STAFF" ? { to: chosen } : { to: "RELEASE", releaseId: chosen };
 
-/** Where the bottles go that are not taken. Releases can be chosen once the wine is known. */
+/**
+ * Lets staff choose what happens to the bottles that customers do not take. A release can be chosen
+ * only once the allocation's wine is known.
+ */
 export function LeftoverChoice({ of: allocation }: { of?: Allocation }) {
   const id = useId();
   const events = useLoaded<PageOf<SaleEvent>>(allocation && "/api/events?size=100");

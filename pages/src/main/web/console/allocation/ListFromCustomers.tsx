@@ -49,7 +49,8 @@ export function CreateAccounts({
   if (missing.length === 0) return null;
   const words = text.customerImport;
   const create = async () => {
-    // Each address keeps its row, so that a remark names the row of the list.
+    // Each address stays in its original row, so that the row numbers in the import's remarks match
+    // those of the list.
     const lines = new Array<string>(missing.at(-1)!.row).fill("");
     for (const { row, email } of missing) lines[row - 1] = email;
     const answer = await call<Api["ImportedCustomers"]>(

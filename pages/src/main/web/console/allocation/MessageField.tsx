@@ -1,7 +1,7 @@
 import { text } from "../text";
 import { TextArea } from "../TextArea";
 
-/** The merchant's words in the offers of an allocation. */
+/** The field for the merchant's message, which is included in the offers of an allocation. */
 export const MessageField = ({ value }: { value?: string | undefined }) => (
   <TextArea
     name="message"

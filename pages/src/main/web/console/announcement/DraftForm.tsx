@@ -27,7 +27,7 @@ type Props = {
   onEdit?: () => void;
 };
 
-/** What an announcement is about, what it says, and who gets it. */
+/** The form in which staff choose what an announcement is about, what it says, and who gets it. */
 export function DraftForm({ draft, button, save, onEdit }: Props) {
   const [about, setAbout] = useState(draft.eventId ?? WINES);
   const [wines, setWines] = useState(draft.productIds ?? []);
@@ -42,7 +42,8 @@ export function DraftForm({ draft, button, save, onEdit }: Props) {
   const submit = (event: SubmitEvent) => {
     const fields = fieldsOf(event);
     const textOf = (name: string) => ({ ko: fields[`${name}-ko`]!, en: fields[`${name}-en`]! });
-    // The wine in the list counts even if it was not added with the button.
+    // The wine that is selected in the list is included even if staff did not press the button that
+    // adds it.
     const productIds = [...new Set([...wines, fields["productId"] ?? ""])].filter(Boolean);
     void run(() =>
       save({
@@ -185,7 +186,7 @@ function GroupChoice({ chosen = "" }: { chosen: string | undefined }) {
         onChange={({ currentTarget }) => setValue(currentTarget.value)}
       >
         <option value="">{words.allCustomers}</option>
-        {/* Without this option, saving a draft for a deleted group would address it to all. */}
+        {/* Without this option, a draft for a deleted group would be saved for all customers. */}
         {chosen && !groups?.some(({ id }) => id === chosen) && (
           <option value={chosen}>{groups && words.deletedGroup}</option>
         )}

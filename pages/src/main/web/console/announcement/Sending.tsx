@@ -19,7 +19,10 @@ const useEstimate = (path: string, sendAt: string | undefined) =>
 
 const roundedUp = (seconds: number) => (seconds > 60 ? Math.ceil(seconds / 60) * 60 : seconds);
 
-/** Who gets the announcement, how long that takes, and whether the last mail comes too late. */
+/**
+ * Shows who gets the announcement, how long sending takes, and whether the last mail would be sent
+ * too late.
+ */
 function EstimateText({ of: it }: { of: Estimate }) {
   const words = text.announcement;
   return (
@@ -76,7 +79,7 @@ export function SendForm({ path, reload }: { path: string } & Reload) {
   );
 }
 
-/** An announcement that is no longer a draft. */
+/** Shows the progress of an announcement that is no longer a draft. */
 export function Progress({ of: it, reload }: { of: Announcement } & Reload) {
   const path = `/api/announcements/${it.id}`;
   const words = text.announcement;

@@ -2,7 +2,10 @@ import type { Api } from "../../common/api";
 import { useLoaded } from "../../common/useLoaded";
 import { text } from "../text";
 
-/** How to reach a customer who has deleted the account, while the shop may owe them money. */
+/**
+ * Shows the contact details of a customer who has deleted their account. The shop keeps these only
+ * while it may owe the customer money.
+ */
 export function FormerContact({ of: id }: { of: string }) {
   const { data: contact } = useLoaded<Api["Contact"]>(`/api/customers/${id}/contact`);
   if (!contact) return null;

@@ -15,7 +15,9 @@ import { ImportRemarks, IMPORTS } from "./ImportRemarks";
 
 type Report = Api["ImportedCustomers"];
 
-/** A dry run with the call that does the same for real, or the result of that call. */
+/**
+ * The report of a dry run or of the real import. After a dry run, `confirm` starts the real import.
+ */
 type Outcome = { report: Report; confirm?: () => Promise<Report> };
 
 const words = text.customerImport;

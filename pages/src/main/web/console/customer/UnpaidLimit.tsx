@@ -10,7 +10,10 @@ import { text } from "../text";
 
 const words = text.customers.limit;
 
-/** How many bottles the customer can order without paying. The merchant can raise that. */
+/**
+ * Shows how many bottles the customer's unpaid orders may hold, and lets the merchant raise that
+ * limit.
+ */
 export function UnpaidLimit({ of: id }: { of: string }) {
   const path = `/api/customers/${id}/unpaid-limit`;
   const { data, reload } = useLoaded<Api["UnpaidLimit"]>(path);

@@ -1,4 +1,7 @@
-/** Why an order or an entry ended as it did, in words that staff can read out. */
+/**
+ * These functions explain why an order or an entry ended as it did, in words that staff can read
+ * out to the customer.
+ */
 
 import type { Order } from "../../common/api";
 import { day, deadline, isSameDay, milliseconds, ordinal, seconds } from "../../common/format";
@@ -56,7 +59,8 @@ const during = ({ opensAt }: Participation, at: string, format = seconds) =>
   isSameDay(at, opensAt) ? format(at) : `${day(at)} ${format(at)}`;
 
 function storyOfAttempt(event: Participation, { result, at, position, lastSoldAt }: Attempt) {
-  // In a rush, one second has both winners and losers, so the time then needs its milliseconds.
+  // If the last bottle was sold in the same second as this attempt, the time is shown with
+  // milliseconds, so that it is clear which came first.
   const format = lastSoldAt && seconds(lastSoldAt) === seconds(at) ? milliseconds : seconds;
   const came = during(event, at, format);
   switch (result) {

@@ -19,7 +19,10 @@ import * as verdictOf from "./verdicts";
 const words = text.opening;
 const MAIL = "/api/opening/mail";
 
-/** The steps from an empty shop to its opening. Each step is tested by the service that it is about. */
+/**
+ * The checklist that leads from an empty shop to its opening. Each step is tested by the service
+ * that is responsible for it.
+ */
 export function OpeningPage() {
   const list = useLoaded<Api["Checklist"]>("/api/opening", () => 3000);
   const mail = useLoaded<Api["MailTest"]>(MAIL, ({ last }) =>

@@ -73,7 +73,10 @@ export function ageCheck({ gaps, settings }: Checklist, agency: Loaded<ProviderS
     : done(words.ageCheckOff, words.ageCheckInKorea);
 }
 
-/** @param prefix of the environment variables that have the keys, up to the provider's name */
+/**
+ * @param prefix the common start of the environment variables that hold the provider's keys, up to
+ *   the provider's name
+ */
 function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: string): Verdict {
   if (!status.data) return checking(status);
   const { provider, state, detail = "" } = status.data;

@@ -16,7 +16,8 @@ const priced = (amount: number) => (amount > 0 ? money(amount) : "–");
 export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
   const titleOf = useTitles(order.lines);
   const refunded = refunds.reduce((sum, { amount }) => sum + amount, 0);
-  // A refund lowers the total of an order that goes on. An order that has ended keeps its total.
+  // A refund lowers the total of an order that is still active. An order that has ended keeps its
+  // total.
   const isReduced = refunded > 0 && !ENDED.includes(order.status);
   return (
     <Section title={text.bill} span={7} aside={<Payment of={order} />}>
@@ -76,7 +77,10 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
   );
 }
 
-/** Whether an order that goes on is paid. For an order that has ended, the refunds tell that. */
+/**
+ * Shows whether an active order is paid. It shows nothing for an order that has ended, because the
+ * refunds already say what happened to the money.
+ */
 function Payment({ of: { status, paymentDueAt, hold } }: { of: Order }) {
   if (ENDED.includes(status)) return null;
   if (hold && hold !== "REVIEW") return null;

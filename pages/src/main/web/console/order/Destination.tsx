@@ -13,7 +13,10 @@ export const storeOf = ({ pickup, fulfilment }: Order, stores: Store[] | undefin
 
 type Props = { order: Order; stores?: Store[] | undefined };
 
-/** Where an order goes: the address with all that a label needs, or who picks it up in which store. */
+/**
+ * Shows where an order goes. For a delivery, that is the address with everything that a shipping
+ * label needs. For a pick-up, it is the store and the person who collects the order.
+ */
 export function Destination({ order, stores }: Props) {
   const { fulfilment, addressChangedAt: changedAt, status } = order;
   if (!fulfilment?.address) {

@@ -29,7 +29,7 @@ const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
 
 type Props = { order: Order; withdrawals: Withdrawal[]; reload: () => Promise<void> };
 
-/** Actions for an order after the saga's decision. */
+/** The actions that staff can take on an order once the saga has decided it. */
 export function OrderActions({ order, withdrawals, reload }: Props) {
   // The confirmation is shown here, because most forms disappear once they have been sent.
   const [isSaved, setSaved] = useState(false);

@@ -36,7 +36,8 @@ export function PackingPage() {
   const [done, setDone] = useState("");
   const [refusals, setRefusals] = useState<Record<string, Problem>>({});
   const { isBusy, problem, run } = useAction();
-  // The rows of one box share their tracking numbers, which are sent for the first of these rows.
+  // The orders of one box share their tracking numbers. The numbers are sent to the API for the
+  // box's first order in the list.
   const firstOfBox = useRef<Record<string, string>>({}).current;
   const keyOf = ({ id, boxId }: Order) => (boxId ? (firstOfBox[boxId] ??= id) : id);
   const status = (query.get("status") ?? "PREPARING") as OrderStatus;
@@ -241,7 +242,7 @@ async function packAll(search: URLSearchParams, packOne: (order: Order) => Promi
   for (const order of (await allOrders(search)).filter(isToPack)) await packOne(order);
 }
 
-/** What has become of an order that has left the list. */
+/** Shows the current status of an order that no longer belongs in the list. */
 function Gone({ id }: { id: string }) {
   const status = useLoaded<Order>(`/api/orders/${id}`).data?.status;
   if (!status) return null;

@@ -110,7 +110,10 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
   );
 }
 
-/** Chooses the price that an amount lowers. A later return is refunded at the lowered price. */
+/**
+ * Lets staff choose which price is lowered by the refunded amount. If bottles are returned later,
+ * they are refunded at the lowered price.
+ */
 function AmountFor({ order }: { order: Order }) {
   const titleOf = useTitles(order.lines);
   return (

@@ -1,6 +1,9 @@
 import { text } from "../text";
 
-/** Staff have to choose, because a default would put broken bottles on sale or write good ones off. */
+/**
+ * Asks whether the bottles go back into stock. There is no default, because it could put broken
+ * bottles on sale or write good ones off.
+ */
 export const RestockChoice = () => (
   <fieldset class="stack">
     <legend>{text.whatOfBottles}</legend>

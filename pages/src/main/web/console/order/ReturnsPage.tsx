@@ -6,7 +6,7 @@ import { Board } from "../Board";
 import { OrderLink, winesOf } from "./OrdersPage";
 import { ReturnActions, ReturnState } from "./Returns";
 
-/** Wine that customers give back. */
+/** Lists the wine that customers are returning. */
 export const ReturnsPage = () => (
   <Board title={text.areas.returns}>
     <Rows<Withdrawal>

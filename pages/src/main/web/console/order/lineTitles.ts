@@ -6,14 +6,14 @@ import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
 type Line = { productId: string; name?: string; nameKo?: string };
 
-/** The requests for the wines of lines, so that a list asks for each wine once. */
+/** Remembers the request for each wine, so that a list of order lines loads each wine only once. */
 const requests = new Map<string, Promise<void>>();
 const titles = new Map<string, string>();
 
 /**
- * The title of a line's wine. A line without a Korean title is named from the catalogue, once that
- * is loaded: either its order never had its bottles, or an earlier version stored it without the
- * producer.
+ * Returns the title of a line's wine. If the line has no Korean title, the catalogue's title is
+ * used as soon as it is loaded. Such a line belongs either to an order whose stock was never
+ * reserved, or to one that an earlier version stored without the producer.
  */
 export const lineTitleOf = (line: Line) =>
   (line.nameKo ? undefined : titles.get(line.productId)) ?? orderedTitleOf(line);

@@ -5,7 +5,7 @@ import { text } from "../text";
 
 type Props = { order: Order; customer: string | undefined; stores: Store[] | undefined };
 
-/** Who has ordered, and the store or the address. */
+/** Shows the customer who placed the order, and the pick-up store or the delivery address. */
 export function Recipient({ order, customer, stores }: Props) {
   const store = storeOf(order, stores);
   return (

@@ -14,8 +14,8 @@ type Props = {
   /** Takes the focus, so that a scanner needs no click. */
   isFocused?: boolean;
   /**
-   * Is offered each code before it is treated as a slip's. Returns the reason if it refuses the
-   * code, true if it has used it, and undefined otherwise.
+   * Called with each code before the field treats it as the code of a packing slip. It returns the
+   * reason if it refuses the code, true if it has used it, and undefined otherwise.
    */
   onCode?: (code: string) => string | true | undefined;
 };

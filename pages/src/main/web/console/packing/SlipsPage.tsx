@@ -19,7 +19,7 @@ import { Recipient } from "./Recipient";
 import { lineTitleOf, loadTitles } from "../order/lineTitles";
 import { loadBox, withBox, type Box } from "./box";
 
-/** Each of the `orders` stands for its whole box. */
+/** `orders` has only one order of each box, because the orders of a box share a slip. */
 type Slips = {
   orders: Order[];
   boxes: Map<string, Box>;

@@ -15,7 +15,10 @@ export async function loadBox(order: Order): Promise<Box> {
   return path ? retryWhenLimited(() => get<Box>(path)) : ALONE;
 }
 
-/** The order with all that goes into its box. It counts as packed only if all of the box is. */
+/**
+ * Returns the order with the lines of all orders in its box merged into it. The result counts as
+ * packed only if all those orders are packed.
+ */
 export function withBox(order: Order, { together }: Box): Order {
   const lines = new Map<string, Order["lines"][number]>();
   for (const line of [order, ...together].flatMap((it) => it.lines)) {

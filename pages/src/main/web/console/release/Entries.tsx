@@ -7,7 +7,10 @@ import { Rows } from "../Rows";
 import { Since } from "../Since";
 import { text } from "../text";
 
-/** Who has bottles set aside, since when, and how long they may still pay. */
+/**
+ * Lists the customers who have bottles set aside, with the time at which they got them and their
+ * payment deadline.
+ */
 export const Holders = ({ of }: { of: string }) => (
   <Rows<Holder>
     title={text.holders}

@@ -6,7 +6,10 @@ import { text } from "../text";
 /** The first and the last day, as in 2026-03-01. */
 export type Days = { from: string; until: string };
 
-/** Returns a day counted from today in the shop's zone, as `Date.UTC` counts months and days. */
+/**
+ * Returns the date that `choose` derives from today's date in the shop's time zone. As in
+ * `Date.UTC`, months count from 0, and values out of range carry over.
+ */
 function dayOf(choose: (year: number, month: number, day: number) => [number, number, number]) {
   const today = new Date(minuteOf(new Date(now()).toISOString()).slice(0, 10));
   const chosen = choose(today.getUTCFullYear(), today.getUTCMonth(), today.getUTCDate());

@@ -9,7 +9,10 @@ import { text } from "../text";
 const SHOWN_AT_FIRST = 10;
 const COUNTS = ["bottles", "orders"] as const;
 
-/** The amounts that follow the gross amount and the counts, which a phone shows first. */
+/**
+ * These amounts come after the gross amount and the counts, so that a phone shows those columns
+ * first.
+ */
 const AMOUNTS = ["net", "vat", "discounts", "returned"] as const;
 
 type Row = { name: ComponentChildren; detail?: string | undefined; figures: Api["SalesFigures"] };
@@ -21,7 +24,10 @@ type Props = {
   rows: Row[];
   /** How many rows the report has in all. */
   count: number;
-  /** The rows that complete the total, such as the delivery. Those without money are left out. */
+  /**
+   * Further rows that are part of the total, such as the delivery costs. A row is left out if it
+   * has no amounts.
+   */
   rest?: Row[];
 };
 

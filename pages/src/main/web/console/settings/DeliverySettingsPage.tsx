@@ -19,7 +19,7 @@ import { type Fields, type Settings, textOf } from "./values";
 
 const words = text.settings;
 
-/** How wine reaches its buyer: delivery with its cost and countries, and the stores. */
+/** The settings for delivery, with its cost and countries, and for pick-up in stores. */
 export const DeliverySettingsPage = () => (
   <SettingsBoard title={text.areas.deliverySettings}>
     {(latest) => (
@@ -35,7 +35,7 @@ export const DeliverySettingsPage = () => (
   </SettingsBoard>
 );
 
-/** The items of a hidden field that lists them. */
+/** Splits the comma-separated value of a hidden field into its items. */
 const listOf = (field: string | undefined) => (field ? field.split(",") : []);
 
 const deliveryOf = ({ offered, cost, freeFrom, countries }: Fields) => ({

@@ -11,7 +11,7 @@ export function labelOf(section: SectionName, field: string) {
   return labels[field] ?? field;
 }
 
-/** The fields that a change has changed, each with its value before and after. */
+/** Lists the fields that differ after a change of the settings, each with its old and new value. */
 export function Differences({ of: { section, before = {}, after } }: { of: SettingsChange }) {
   const changed = Object.keys({ ...words.fields[section], ...before, ...after }).filter(
     (field) => JSON.stringify(before[field]) !== JSON.stringify(after[field]),

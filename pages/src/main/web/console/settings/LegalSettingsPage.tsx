@@ -28,7 +28,10 @@ export const LegalSettingsPage = () => (
 
 type Props = { kind: "terms" | "privacy"; published: Api["LegalText"] | undefined };
 
-/** Until the first version is published here, it begins with the text that the gateway serves. */
+/**
+ * The fields for a legal text. Until a version has been published in the console, they start with
+ * the text that the gateway serves.
+ */
 function Wording({ kind, published }: Props) {
   const served = useLoaded<Api["LegalTextView"]>(published ? undefined : `/api/shop/${kind}`).data;
   const inForce = published ?? served;

@@ -42,8 +42,11 @@ type Props = {
   children: (settings: Settings) => ComponentChildren;
 };
 
-/** The form of one section. It follows the newest settings until it is edited. From then on it keeps
- * the version that its editor has seen, so that the API can refuse to overwrite a later change. */
+/**
+ * The form for one section of the settings. It shows the newest settings until the user edits it.
+ * From then on it keeps the version that the user has seen, so that the API can refuse to overwrite
+ * a later change.
+ */
 export function SettingsForm(props: Props) {
   const { latest, section, span = 6, button = words.save, valueOf, onSaved, children } = props;
   const { isBusy, problem, run } = useAction();

@@ -15,7 +15,7 @@ import { type Fields, type Settings, textOf, type View } from "./values";
 const words = text.settings;
 const CURRENCIES = new Intl.DisplayNames(language, { type: "currency" });
 
-/** What the colour picker begins with. */
+/** The initial colour of the colour picker. */
 const SUGGESTED_ACCENT = "#7b1e3a";
 
 /** The shop's name and look, its seller, and where it sells. */
@@ -210,8 +210,10 @@ function RegionFields({ region, view }: { region: Settings["region"]; view: View
   );
 }
 
-/** The console formats amounts and times by what its document says, so it needs a new document. The
- * gateway has the change within a second or two. */
+/**
+ * Reloads the console after a change of the region, because it formats amounts and times with the
+ * settings in its HTML document. The gateway learns of the change within a second or two.
+ */
 async function reloadForRegion({ region }: Settings) {
   const isIn = ({ country, currency, zone }: Shop) =>
     country === region.country && currency === region.currency && zone === region.zone;

@@ -110,9 +110,9 @@ type DurationProps = {
   label: string;
   hint?: string;
   value: string;
-  /** The seconds of the unit that the label names. */
+  /** The length in seconds of the unit that the label names, such as 60 for minutes. */
   unit: number;
-  /** In seconds. */
+  /** The shortest and the longest allowed duration, in seconds. */
   range: [min: number, max: number];
 };
 
@@ -128,6 +128,6 @@ export const DurationField = ({ value, unit, range: [min, max], ...field }: Dura
   />
 );
 
-/** What was typed into a `DurationField`, as the API takes it. */
+/** Converts what was typed into a `DurationField` to the ISO 8601 duration that the API expects. */
 export const durationOf = (typed: string | undefined, unit: number) =>
   `PT${Math.round(Number(typed) * unit)}S`;

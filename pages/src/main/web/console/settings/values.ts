@@ -6,7 +6,10 @@ export type SettingsChange = Api["SettingsChange"];
 export type SectionName = SettingsChange["section"];
 export type Fields = Record<string, string>;
 
-/** The text of the fields `name.ko` and `name.en`. A language that is left empty gets the other. */
+/**
+ * Returns the text of the fields `name.ko` and `name.en`. If one of them is empty, the other one's
+ * text is used for both languages.
+ */
 export function textOf(fields: Fields, name: string) {
   const [ko, en] = [fields[`${name}.ko`]?.trim(), fields[`${name}.en`]?.trim()];
   return ko || en ? { ko: ko || en, en: en || ko } : undefined;

@@ -12,7 +12,10 @@ export const JOBS = "/api/products/imports/jobs";
 
 type Props = {
   job: Api["ImportJob"];
-  /** Whether this page has started it. The rows of an earlier import are shown only on request. */
+  /**
+   * Whether the import was started on this page. The rows of an earlier import are shown only on
+   * request.
+   */
   isOwn: boolean;
   onStop: () => Promise<void>;
 };

@@ -24,7 +24,10 @@ export function ImportRemarks({ of: rows }: { of: Row[] }) {
   );
 }
 
-/** A list may have one reason thousands of times, so the rows can be filtered by their reason. */
+/**
+ * Lists rows with their remarks. The rows can be filtered by reason, because thousands of them may
+ * have the same one.
+ */
 function Remarks({ title, rows }: { title: (count: number) => string; rows: Row[] }) {
   const words = text.wineImport;
   const [reason, setReason] = useState("");
@@ -85,7 +88,10 @@ function Remarks({ title, rows }: { title: (count: number) => string; rows: Row[
 const reasonOf = ({ field, code }: Remark) =>
   `${labelOf(field)}: ${text.wineImport.remarks[code].reason}`;
 
-/** The service's English message stands in where the console does not know what a field allows. */
+/**
+ * Returns the text of a remark. If the console has no text about the values that a field allows,
+ * the service's English message is used.
+ */
 function sentenceOf({ field, code, value, message }: Remark) {
   const { remarks, allowed } = text.wineImport;
   const rule =

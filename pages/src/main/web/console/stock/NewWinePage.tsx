@@ -28,8 +28,11 @@ export function NewWinePage() {
   return <NewWine key={id} original={id ? original.data : undefined} />;
 }
 
-/** The numbers, the tasting note and the scores belong to one vintage. So do the photos, which the
- * form does not copy. */
+/**
+ * Copies a wine as its next vintage. The SKU, the vintage's part of the LWIN, the tasting note and
+ * the scores are left out, because they belong to one vintage. The form does not copy the photos
+ * either.
+ */
 const nextVintageOf = (wine: Wine): Wine => ({
   ...wine,
   vintage: wine.vintage && wine.vintage + 1,
@@ -40,7 +43,7 @@ const nextVintageOf = (wine: Wine): Wine => ({
   lwin: wine.lwin?.slice(0, 7) ?? null,
 });
 
-/** The form, beside the wine's card on the shop's shelf. */
+/** Shows the form beside a preview of the wine's card in the storefront. */
 function NewWine({ original }: { original: Wine | undefined }) {
   const [typed, setTyped] = useState<Fields>({});
   const form = useRef<HTMLFormElement>(null);

@@ -29,7 +29,7 @@ export function splitScores(form: Fields): [Score[] | undefined, Fields] {
   return [lines.length > 0 ? scores : undefined, Object.fromEntries(others)];
 }
 
-/** A line for each score, and an empty one for the next. */
+/** Shows a row of fields for each score, and an empty row for adding another. */
 export function ScoreFields({ scores, critics }: { scores: Score[]; critics: Term[] }) {
   const list = useId();
   // The lines keep their places when the wine is loaded again after a change.

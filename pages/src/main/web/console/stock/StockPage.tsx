@@ -18,7 +18,7 @@ import { useLoaded } from "../../common/useLoaded";
 
 export function StockPage() {
   const [query] = useQuery();
-  // The results of typed words are sorted by how well they match, unless another order is chosen.
+  // The results of a text search are sorted by relevance, unless staff choose another sort order.
   const isTyped = query.has("q");
   const search = useSearch(["q", "type", "forSale", "sort", ...Object.keys(FACETS)], {
     size: "25",

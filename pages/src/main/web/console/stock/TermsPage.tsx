@@ -19,7 +19,7 @@ import { namesIn } from "./WineFields";
 type OwnTerm = Api["OwnTerm"];
 type Kind = OwnTerm["kind"];
 
-/** What the form begins with. */
+/** The initial values of the form. */
 type Draft = Partial<OwnTerm>;
 
 const PATH = "/api/products/terms";
@@ -42,7 +42,7 @@ export function TermsPage() {
   });
   const [changes, setChanges] = useState(0);
   const edit = (draft: Draft) => setForm({ key: form.key + 1, draft });
-  // A list keeps its rows in place, so it is made anew after a change.
+  // A list keeps its old rows in place when it reloads, so it is created afresh after a change.
   const changed = (done: string) => {
     forgetAnswers();
     setChanges(changes + 1);

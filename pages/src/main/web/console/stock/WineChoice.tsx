@@ -9,10 +9,10 @@ import { text } from "../text";
 import { CaseNotice } from "./CaseNotice";
 
 /**
- * One of thousands of wines. The list follows each key, and no wine is chosen until staff choose one.
- * A search does not change that choice.
+ * Lets staff choose one of thousands of wines. The list is filtered as they type. No wine is
+ * selected until they choose one, and a later search does not change that choice.
  *
- * @param chosen the id of the wine that the sale has so far
+ * @param chosen the id of the sale's current wine
  */
 export function WineChoice({
   chosen,

@@ -31,8 +31,10 @@ const REMOVABLE = [
 const LISTS = ["grapes", "pairings"];
 const EMPTIABLE = [...REMOVABLE, ...LISTS, "region"];
 
-/** Converts the form's values for the API. Empty fields are left out, or removed if they
- * can be. */
+/**
+ * Converts the form's values for the API. An empty field is left out, unless it is one that can be
+ * cleared, in which case it removes the wine's value.
+ */
 export function changesOf(form: Record<string, string>): Record<string, unknown> {
   const [scores, fields] = splitScores(form);
   const isBlend = fields["nonVintage"] === "true";

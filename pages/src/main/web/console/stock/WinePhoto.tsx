@@ -16,7 +16,10 @@ import { FileField } from "./FileField";
  */
 const SIDE_MAX = 1408;
 
-/** How customers see the wine: in the merchant's own photos, or drawn. */
+/**
+ * Shows the wine's pictures as customers see them, which are either the merchant's photos or a
+ * drawing.
+ */
 export function WinePhoto({ wine, reload }: { wine: Wine; reload: () => Promise<void> }) {
   const { isBusy, problem, run } = useAction();
   const path = `/api/products/${wine.id}/photos`;

@@ -5,7 +5,10 @@ const SELLING = t(
   "주문, 응모, 결제가 중지되었습니다.",
 );
 
-/** What an open rewind stops, by the service that has the database. */
+/**
+ * For each service, says what is stopped while its database has an unresolved rewind (a loss of
+ * confirmed transactions).
+ */
 const EFFECTS: Record<string, string> = {
   "order-service": SELLING,
   "product-service": SELLING,

@@ -1,6 +1,9 @@
 import { t } from "./translate";
 
-/** The refusals that only staff meet. They are here so that customers do not load them. */
+/**
+ * The texts of the problems that only staff can get. They are kept here so that customers do not
+ * download them.
+ */
 export const problems = {
   problems: {
     CHECKLIST_INCOMPLETE: t(

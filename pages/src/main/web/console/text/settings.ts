@@ -82,7 +82,7 @@ export const settings = {
       ORDER: t("Before they order", "주문하기 전"),
       ACCESS: t("Before they see the wines", "와인을 보기 전"),
     },
-    /** For fields that the API refuses for a reason that the form cannot check. */
+    /** Advice for the fields that the API refuses for a reason that the form cannot check. */
     advice: {
       offered: t(
         "The shop has to offer delivery or pick-up. Turn the other one on first.",

@@ -125,7 +125,7 @@ export const wineImport = {
       variant2: t("Second variant", "두 번째 옵션"),
       row: t("Row", "행"),
     },
-    /** What a field allows. */
+    /** Explains for each field which values it allows. */
     allowed: {
       type: t(
         "Write red, white, rosé, sparkling, dessert or fortified. The shop takes no other drinks.",

@@ -10,7 +10,10 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";
 
-/** Leads to the identification agency's window, or replaces it in the local mall. */
+/**
+ * Leads to the identification agency's window. In the local mall, this page simulates that window
+ * instead.
+ */
 export function AdultCheckPage() {
   const [query] = useQuery();
   const [person, choose] = useState("tok_adult");

@@ -5,7 +5,10 @@ import type { Member } from "../../common/member";
 import { call } from "../../common/session";
 import { advertisingTexts as text } from "../../messages/advertising";
 
-/** The consent is a choice of its own, and is ticked only if the customer has already given it. */
+/**
+ * The checkbox for the consent to advertising, which has to be given separately. It starts ticked
+ * only if the customer has already consented.
+ */
 export function AdvertisingConsent({ isGiven = false }: { isGiven?: boolean }) {
   const id = useId();
   return (

@@ -18,8 +18,9 @@ import { NewPassword } from "./NewPassword";
 const CLAIMS = "/api/auth/account-claims";
 
 /**
- * Where an imported customer claims the account. An offer links to this page with the customer's id,
- * which only has the link with the token sent.
+ * The page on which an imported customer claims their account. An offer links to this page with the
+ * customer's id. The id alone cannot claim the account: it only lets the customer request a mail
+ * whose link contains the token.
  */
 export function ClaimPage() {
   const [query] = useQuery();
@@ -70,7 +71,8 @@ function Claim({ token }: { token: string }) {
             name="name"
             label={accountTexts.join.name}
             autocomplete="name"
-            // An account without a name in the merchant's file is named by its address.
+            // If the imported file had no name, the account's name is its email address. That is
+            // not suggested as a name here.
             defaultValue={account.name.includes("@") ? "" : account.name}
             maxLength={100}
             required
@@ -92,7 +94,10 @@ function Claim({ token }: { token: string }) {
   );
 }
 
-/** Sends the link that claims the account if a sign-up is refused because it has been imported. */
+/**
+ * Runs a sign-up. If it is refused because the email address has an imported account, this asks the
+ * shop to mail the link for claiming that account.
+ */
 export async function signUpOrClaim(email: string, signUp: () => Promise<unknown>) {
   try {
     await signUp();

@@ -16,10 +16,13 @@ import { mayHavePlace, rememberPlace } from "../places";
 import { useAction } from "../../common/useAction";
 import { AccountPage } from "./AccountPage";
 
-/** A campaign is shown this long before it begins, so that its crowd can wait for it. */
+/**
+ * A campaign is shown this many milliseconds before it begins, so that customers can wait for it on
+ * the page.
+ */
 const SHOWN_AHEAD = 3_600_000;
 
-/** The customer's coupons, and campaigns with further ones. */
+/** Lists the customer's coupons, and the campaigns in which more can be claimed. */
 export function CouponsPage() {
   const coupons = useLoaded<PageOf<Coupon>>("/api/coupons?size=100");
   const campaigns = useLoaded<PageOf<Campaign>>("/api/coupon-campaigns?size=100", undefined, true);

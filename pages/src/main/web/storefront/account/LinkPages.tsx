@@ -14,8 +14,10 @@ import { useAction } from "../../common/useAction";
 import { remember, type Member } from "../../common/member";
 import { NewPassword } from "./NewPassword";
 
-/** The pages of links in mails. Each needs a click to take effect, because virus scanners open
- * links, too. */
+/**
+ * This file has the pages that links in mails lead to. Each needs a click to take effect, because
+ * virus scanners open links, too.
+ */
 
 const LOGIN = { href: "/login", label: messages.login.title };
 

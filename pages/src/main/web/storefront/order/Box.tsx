@@ -17,7 +17,8 @@ const canTakeMore = ({ id, status, fulfilment, packedAt, hold, replaces, boxId =
 /**
  * Offers to add an unpaid order to a paid one that is not packed yet.
  *
- * @param isFolded on the page of a release, so that a thousand winners do not ask for their orders at once
+ * @param isFolded whether the offer starts folded away. It does on the page of a release, so that a
+ *   thousand winners do not load their orders at the same moment.
  */
 export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: boolean }) {
   const [isAsked, setAsked] = useState(false);

@@ -21,7 +21,7 @@ type Props = {
   keep: string;
   isPossible?: (quote: Quote) => boolean;
   action: (units: { productId: string; quantity: number }) => Promise<unknown>;
-  /** Explains what happens at these amounts. */
+  /** Renders an explanation of the consequences, using the amounts in the quote. */
   children: (quote: Quote) => ComponentChildren;
 };
 

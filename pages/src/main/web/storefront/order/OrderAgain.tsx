@@ -22,7 +22,8 @@ export function OrderAgain({ order }: { order: Order }) {
       }),
     );
     for (const { wine, inStock } of lines) {
-      // What is already in the basket counts, so that a second click adds nothing.
+      // Bottles that are already in the basket count towards the quantity, so that a second click
+      // adds nothing.
       const there = basket.get().find((line) => line.wine.id === wine.id)?.quantity ?? 0;
       if (inStock > 0) addToBasket(wine, Math.max(0, inStock - there));
     }

@@ -102,15 +102,19 @@ const canBeRepeated = ({ status, lines }: Order) =>
     ? lines.length > 1
     : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) && lines.length > 0;
 
-/** The tax that the total includes. An order without a rate of its own has that of the gateway's
- * properties, if it was placed while that rate applied. */
+/**
+ * Returns the VAT that is included in the total. If the order has no rate of its own, the rate from
+ * the gateway's properties is used, provided that it already applied when the order was placed.
+ */
 function vatIn({ total, placedAt, conditions }: Order): number {
   const applies = Date.parse(placedAt) >= Date.parse(settings["vatSince"] ?? "");
   const rate = conditions?.vatPercent ?? (applies ? Number(settings["vat"]) : 0);
   return Math.round((total * rate) / (100 + rate));
 }
 
-/** The store or the address; nothing if the customer has not chosen. */
+/**
+ * Shows the pick-up store or the delivery address, or nothing if the customer has not chosen yet.
+ */
 function Destination({ order }: { order: Order }) {
   const storeId = order.pickup?.storeId ?? order.fulfilment?.storeId;
   const { data: stores } = useLoaded<Store[]>(storeId && "/api/stores");

@@ -38,8 +38,9 @@ export function Timeline({ order, entries }: { order: Order; entries: TimelineEn
 function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string | undefined {
   const text = orderTexts.timeline;
   const { step, outcome, reason } = entry;
-  // The order has the current numbers, while an entry has those of its own time. The previous
-  // version of the orchestrator sends entries without numbers.
+  // The amount and the bottles are taken from the entry, which has them as they were at its time,
+  // while the order has only the current ones. The previous version of the orchestrator sends
+  // entries without them.
   const { amount, bottles } = entry;
   const withAmount = (words: (amount: number) => string) =>
     amount === undefined ? entry.detail : words(amount);
@@ -103,7 +104,10 @@ function tell(entry: TimelineEntry, all: TimelineEntry[], order: Order): string 
     : text.refused[reason];
 }
 
-/** Whether the order was already waiting in the shop, so that this entry moves its deadline. */
+/**
+ * Whether this entry only extends the pick-up deadline of an order that was already waiting in the
+ * store.
+ */
 const isExtension = (entry: TimelineEntry, all: TimelineEntry[]) =>
   all.slice(0, all.indexOf(entry)).findLast(({ step }) => step === "PICKUP")?.outcome === "WAITING";
 

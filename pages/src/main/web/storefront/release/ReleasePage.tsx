@@ -21,7 +21,7 @@ function pace(event: SaleEvent) {
   return Date.parse(openingOf(event)) - now() > 60_000 ? 30_000 : 5_000;
 }
 
-/** A sale event: before, while it is open, and afterwards. */
+/** The page of a sale event, which is used before, during and after the sale. */
 export function ReleasePage({ id }: { id: string }) {
   const loaded = useLoaded<SaleEvent>(`/api/events/${id}`, pace, true);
   const event = loaded.data;

@@ -20,7 +20,10 @@ import { useEntry } from "./useEntry";
 import { laterPart } from "../laterPart";
 import { announcedHash, lotterySeconds } from "./lottery";
 
-/** Only members see it, and they have the later code already. */
+/**
+ * This part is in the later download. Only members see it, and their browsers have already loaded
+ * that code.
+ */
 const Wish = laterPart((later) => later.Wish);
 
 type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
@@ -33,8 +36,8 @@ export function ReleaseStatus({ event, wine, reload: reloadEvent }: Props) {
   const price = event.price ?? wine.price;
   const total = price + useDeliveryCost(price);
   const text = messages.release;
-  // The refusal of an entry often arrives before the release's new status. It counts until the next
-  // status arrives.
+  // An entry is often refused as sold out before the release's new status arrives. The page then
+  // treats the release as sold out until the next status arrives.
   const refusedAt = useMemo(() => event, [problem]);
   const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
   if (event.calledOff) {

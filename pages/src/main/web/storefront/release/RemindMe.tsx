@@ -7,9 +7,10 @@ import { reminderKey } from "./reminderKey";
 const Reminder = laterPart((later) => later.Reminder);
 
 /**
- * The button for a reminder. A waiting crowd sees it, so it makes no request until it is pressed.
+ * The button that asks for a reminder. It sends no request until it is pressed, because all
+ * customers who wait for the release see it.
  *
- * @param event with the time at which it opens to this customer as its start
+ * @param event the release, with `startsAt` set to the time at which it opens to this customer
  */
 export function RemindMe(props: { event: SaleEvent; wine: Wine | undefined }) {
   const [isOpen, setOpen] = useState(false);

@@ -18,7 +18,9 @@ type Props = {
   isNew?: boolean;
 };
 
-/** How many more bottles the customer would like. Staff grant them after the release. */
+/**
+ * Lets the customer say how many more bottles they would like. Staff grant them after the release.
+ */
 export function Wish({ event, detail, isNew, pack }: Props) {
   const path = `/api/events/${event}/wishes/me`;
   const [mayExist, setMayExist] = useState(!isNew);

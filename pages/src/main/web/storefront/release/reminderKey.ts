@@ -1,4 +1,7 @@
 import { member } from "../../common/member";
 
-/** Where the browser notes a reminder, so that a release's page can show it without a request. */
+/**
+ * Returns the storage key under which the browser notes a reminder, so that a release's page can
+ * show it without a request.
+ */
 export const reminderKey = (release: string) => `reminder:${member.get()?.id}:${release}`;

@@ -12,7 +12,7 @@ import { lotterySeconds } from "./lottery";
 /** The event may open up to this many milliseconds after its start. */
 const OPENS_WITHIN = 10_000;
 
-/** Customers further back in the queue get no message when their position changes. */
+/** Changes of position are pushed only to this many customers at the front of the queue. */
 const POSITIONS_SENT = 200;
 
 const POSITION_PACE = 20_000;

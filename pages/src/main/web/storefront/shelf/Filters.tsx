@@ -18,7 +18,7 @@ const text = messages.shelf;
 
 const Choices = laterPart((later) => later.FacetChoices);
 
-/** Converts the query of the page's address into a search of the API. */
+/** Converts the query parameters of the page's URL into a search for the API. */
 export function searchOf(query: URLSearchParams): URLSearchParams {
   const search = new URLSearchParams({ size: String(WINES_PER_PAGE) });
   if (query.get("q")) search.set("partial", "true");

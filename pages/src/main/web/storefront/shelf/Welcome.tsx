@@ -1,8 +1,10 @@
 import { language } from "../../common/language";
 import { shop } from "../../common/shop";
 
-/** The merchant's lines and picture. The picture has no text alternative, because it only sets the
- * mood. */
+/**
+ * Shows the merchant's welcome text and picture. The picture has no text alternative, because it is
+ * only decorative.
+ */
 export const Welcome = () =>
   shop.intro || shop.picture ? (
     <div class="welcome">

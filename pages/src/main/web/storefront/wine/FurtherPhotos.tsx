@@ -2,7 +2,10 @@ import { messages } from "../../messages";
 import type { Wine } from "../../common/api";
 import { titleOf } from "../../common/wineTexts";
 
-/** The photos after the first one, which stands in the place of the bottle. A click enlarges one. */
+/**
+ * Shows all photos except the first one, which is already shown in place of the drawn bottle. A
+ * click enlarges a photo.
+ */
 export const FurtherPhotos = ({ of: wine }: { of: Wine }) =>
   wine.photos?.[1] ? (
     <ul class="row further-photos">

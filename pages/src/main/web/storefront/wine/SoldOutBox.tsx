@@ -13,7 +13,7 @@ import { Price } from "../../common/Price";
 import { useCouponChoice } from "../useCouponChoice";
 import { soldOutTexts } from "../../messages/shelf";
 
-/** For a sold-out wine: join the queue, or get a restock notice. */
+/** Lets the customer join the queue for a sold-out wine, or ask for a restock notice. */
 export function SoldOutBox({ wine }: { wine: Wine }) {
   const isMember = isLoggedIn();
   const notice = `/api/products/${wine.id}/restock-subscription`;

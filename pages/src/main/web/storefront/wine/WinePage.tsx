@@ -31,7 +31,8 @@ export function WinePage({ id }: { id: string }) {
   const isSoldOut = wine?.available === 0 && wine.forSale && !release && !isAwaited(events);
   const later = useLaterPages(!!share || !!isSoldOut);
   if (!wine) return <Unloaded loaded={loaded} />;
-  // Until its sales are known, the wine would be shown as sold out.
+  // The page waits until the wine's sales have loaded, because it would otherwise show the wine as
+  // sold out.
   if (wine.available === 0 && isAwaited(events)) return <Unloaded loaded={events} />;
   if (wine.available === 0 && isLoggedIn() && isAwaited(allocations))
     return <Unloaded loaded={allocations} />;
