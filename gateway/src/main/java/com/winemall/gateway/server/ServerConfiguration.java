@@ -1,5 +1,7 @@
 package com.winemall.gateway.server;
 
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import java.time.Duration;
 import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -9,10 +11,21 @@ import org.springframework.context.annotation.Configuration;
 class ServerConfiguration {
 
     private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
+    private static final int ACCEPTED_AT_ONCE = 256;
 
     /// Closes connections of clients that announce a body and do not send it.
     @Bean
     NettyServerCustomizer bodyTimeout() {
         return server -> server.requestTimeout(BODY_TIMEOUT);
+    }
+
+    /// With epoll, Netty 4.2 accepts only one connection in each round of an event loop, because it
+    /// concludes from the number of bytes read that no others wait. On busy processors, thousands
+    /// would then wait in the kernel, where the gateway cannot tell a payment from a page load.
+    @Bean
+    NettyServerCustomizer promptAccepting() {
+        var accepting = new ServerChannelRecvByteBufAllocator();
+        accepting.respectMaybeMoreData(false).maxMessagesPerRead(ACCEPTED_AT_ONCE);
+        return server -> server.option(ChannelOption.RECVBUF_ALLOCATOR, accepting);
     }
 }

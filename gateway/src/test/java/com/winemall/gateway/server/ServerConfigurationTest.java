@@ -1,0 +1,57 @@
+package com.winemall.gateway.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import reactor.netty.http.server.HttpServer;
+
+class ServerConfigurationTest {
+
+    private static final int CONNECTIONS = 40;
+
+    @Test
+    void all_waiting_connections_are_accepted_in_one_round_of_the_event_loop() throws IOException {
+        var paused = HttpServer.create().host("127.0.0.1").option(ChannelOption.AUTO_READ, false);
+        var server = new ServerConfiguration().promptAccepting().apply(paused).bindNow();
+        try {
+            var firstRound = new FirstRound();
+            server.channel().pipeline().addFirst(firstRound);
+            for (int i = 0; i < CONNECTIONS; i++) {
+                new Socket(server.host(), server.port()).close();
+            }
+
+            server.channel().config().setAutoRead(true);
+
+            assertThat(firstRound.total)
+                    .succeedsWithin(Duration.ofSeconds(30))
+                    .isEqualTo(CONNECTIONS);
+        } finally {
+            server.disposeNow();
+        }
+    }
+
+    /// Counts the connections that the server accepts in its first round.
+    private static final class FirstRound extends ChannelInboundHandlerAdapter {
+
+        final CompletableFuture<Integer> total = new CompletableFuture<>();
+        private int accepted;
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object connection) {
+            accepted++;
+            context.fireChannelRead(connection);
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            total.complete(accepted);
+        }
+    }
+}
