@@ -3,6 +3,7 @@ package com.winemall.firstcome;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.commit.Linger;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class EntryWriter implements CommitOwner {
     private static final Logger log = LoggerFactory.getLogger(EntryWriter.class);
 
     /// How long a commit waits for further requests.
-    private static final Duration LINGER = Duration.ofMillis(1);
+    private static final Linger LINGER = Linger.fixed(Duration.ofMillis(1));
 
     private static final int QUEUED_REQUESTS_MAX = 20_000;
 

@@ -2,6 +2,7 @@ package com.winemall.notification.mail;
 
 import com.winemall.notification.mail.MailClaims.Attempt;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.commit.Linger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,7 @@ import org.springframework.transaction.support.TransactionOperations;
 class MailCommits {
 
     private static final int BATCH_MAX = 200;
-    private static final Duration LINGER = Duration.ofMillis(25);
+    private static final Linger LINGER = Linger.fixed(Duration.ofMillis(25));
 
     /// With these attempts, a mail is tried for about a day.
     @Bean

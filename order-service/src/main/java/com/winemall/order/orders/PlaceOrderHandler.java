@@ -8,6 +8,7 @@ import com.winemall.order.shop.Holiday;
 import com.winemall.order.shop.Holidays;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.commit.Linger;
 import com.winemall.starter.idempotency.IdempotencyKey;
 import com.winemall.starter.idempotency.StoredAnswer;
 import com.winemall.starter.idempotency.StoredAnswers;
@@ -33,7 +34,7 @@ public class PlaceOrderHandler implements CommitOwner {
 
     /// A batch waits this long for more orders. Kafka polls then contain many orders, so that all
     /// services can handle them in batches.
-    private static final Duration LINGER = Duration.ofMillis(20);
+    private static final Linger LINGER = new Linger(Duration.ofMillis(20), Duration.ofMillis(300));
 
     private static final int QUEUE_MAX = 5_000;
 

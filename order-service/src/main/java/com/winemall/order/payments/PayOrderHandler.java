@@ -20,6 +20,7 @@ import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.PaymentRules;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.commit.Linger;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Clock;
@@ -38,7 +39,7 @@ import org.springframework.transaction.support.TransactionOperations;
 public class PayOrderHandler implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
-    private static final Duration LINGER = Duration.ofMillis(5);
+    private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
 
     private final Orders orders;

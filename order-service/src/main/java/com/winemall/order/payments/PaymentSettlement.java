@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.PaymentProvider.Unknown;
 import com.winemall.starter.commit.CommitOwner;
 import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.commit.Linger;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.springframework.transaction.support.TransactionOperations;
 class PaymentSettlement implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
-    private static final Duration LINGER = Duration.ofMillis(5);
+    private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
 
     private static final Logger log = LoggerFactory.getLogger(PaymentSettlement.class);

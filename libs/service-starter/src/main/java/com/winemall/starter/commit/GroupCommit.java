@@ -28,11 +28,15 @@ public final class GroupCommit<T, R> extends Worker {
     private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
     private static final long POLL_MILLIS = 200;
 
+    /// So many waiting items end a pause. Larger batches would save little more, and the gateway
+    /// sends only 32 ordinary requests at a time, so no further ones might come.
+    private static final int ENOUGH_ITEMS = 24;
+
     private final String name;
     private final TransactionOperations transaction;
     private final Function<List<T>, List<R>> work;
     private final int batchMax;
-    private final Duration linger;
+    private final Linger linger;
     private final BlockingQueue<Waiting<T, R>> queue;
 
     /// @param name of the thread that commits
@@ -46,7 +50,7 @@ public final class GroupCommit<T, R> extends Worker {
             TransactionOperations transaction,
             Function<List<T>, List<R>> work,
             int batchMax,
-            Duration linger,
+            Linger linger,
             int queueMax) {
         super(name);
         this.name = name;
@@ -92,6 +96,7 @@ public final class GroupCommit<T, R> extends Worker {
     @Override
     protected void work() throws InterruptedException {
         List<Waiting<T, R>> batch = new ArrayList<>();
+        long pauseEndNanos = System.nanoTime();
         while (isRunning() || !queue.isEmpty()) {
             try {
                 var first = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -99,13 +104,24 @@ public final class GroupCommit<T, R> extends Worker {
                     continue;
                 }
                 batch.add(first);
-                if (linger.isPositive() && queue.size() < batchMax - 1) {
-                    LockSupport.parkNanos(linger.toNanos());
-                }
+                awaitMoreItems(pauseEndNanos);
                 queue.drainTo(batch, batchMax - 1);
+                long beganNanos = System.nanoTime();
                 commitTogether(batch);
+                var took = Duration.ofNanos(System.nanoTime() - beganNanos);
+                pauseEndNanos = System.nanoTime() + linger.pauseAfter(batch.size(), took).toNanos();
             } finally {
                 batch.clear();
+            }
+        }
+    }
+
+    /// Unless the batch is full, waits for the shortest linger, and then until the pause has ended.
+    private void awaitMoreItems(long pauseEndNanos) {
+        while (queue.size() < batchMax - 1) {
+            LockSupport.parkNanos(linger.min().toNanos());
+            if (System.nanoTime() - pauseEndNanos >= 0 || queue.size() >= ENOUGH_ITEMS) {
+                return;
             }
         }
     }

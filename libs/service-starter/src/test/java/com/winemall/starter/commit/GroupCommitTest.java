@@ -45,7 +45,12 @@ class GroupCommitTest {
     private final CountDownLatch firstMayGoOn = new CountDownLatch(1);
     private final GroupCommit<String, String> commits =
             new GroupCommit<>(
-                    "test", transactions, this::work, BATCH_MAX, Duration.ofMillis(1), QUEUE_MAX);
+                    "test",
+                    transactions,
+                    this::work,
+                    BATCH_MAX,
+                    Linger.fixed(Duration.ofMillis(1)),
+                    QUEUE_MAX);
 
     @AfterEach
     void stop() {
@@ -203,7 +208,12 @@ class GroupCommitTest {
     void many_callers_share_a_few_commits() {
         var wide =
                 new GroupCommit<>(
-                        "wide", transactions, this::work, 500, Duration.ofMillis(1), 5000);
+                        "wide",
+                        transactions,
+                        this::work,
+                        500,
+                        Linger.fixed(Duration.ofMillis(1)),
+                        5000);
         wide.start();
 
         List<CompletableFuture<String>> answers = new ArrayList<>();
