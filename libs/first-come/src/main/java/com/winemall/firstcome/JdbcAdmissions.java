@@ -35,17 +35,21 @@ class JdbcAdmissions {
     }
 
     /// Returns the rows with the tickets of these admissions, and all waiting or admitted rows of
-    /// the same people.
+    /// the same people. These are two joins, because for one join with `or` PostgreSQL compares
+    /// each admission with all rows of its pool.
     List<AdmissionRow> related(Collection<Admission> admissions) {
         return jdbc.sql(
-                        COLUMNS
-                                + """
-                                join unnest(:pools::uuid[], :tickets, :people::uuid[])
-                                    as asked (asked_pool, asked_ticket, asked_person)
-                                  on pool_id = asked_pool
-                                 and (ticket = asked_ticket
-                                      or person = asked_person and state in ('WAITING', 'ADMITTED'))
-                                """)
+                        """
+                        %1$s
+                        join unnest(:pools::uuid[], :tickets) as asked (pool_id, ticket)
+                            using (pool_id, ticket)
+                        union
+                        %1$s
+                        join unnest(:pools::uuid[], :people::uuid[]) as asked (pool_id, person)
+                            using (pool_id, person)
+                        where state in ('WAITING', 'ADMITTED')
+                        """
+                                .formatted(COLUMNS))
                 .param("pools", texts(admissions, Admission::poolId))
                 .param("tickets", longs(admissions, Admission::ticket))
                 .param("people", texts(admissions, Admission::person))

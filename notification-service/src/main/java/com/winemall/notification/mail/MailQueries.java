@@ -167,17 +167,21 @@ public class MailQueries {
         return deadlines(orders, "collectBy", MailKind.ORDER_READY);
     }
 
-    /// If an order has several such mails, the newest one counts.
+    /// If an order has several such mails, the newest one counts. Each order is looked up by
+    /// itself, because for a join on a range PostgreSQL compares each order with all mails.
     private Map<OrderId, Instant> deadlines(Set<OrderId> orders, String name, MailKind... kinds) {
         Map<OrderId, Instant> deadlines = new HashMap<>();
         if (!orders.isEmpty()) {
             jdbc.sql(
                             """
-                            select wanted.id, facts ->> :name as due_at
-                            from unnest(:orders::text[]) as wanted (id)
-                            join mail on cause between wanted.id and wanted.id || '/z'
-                            where kind = any(:kinds::text[])
-                            order by told_version
+                            select wanted.id, newest.facts ->> :name as due_at
+                            from unnest(:orders::text[]) as wanted (id),
+                                 lateral (select facts
+                                          from mail
+                                          where cause between wanted.id and wanted.id || '/z'
+                                            and kind = any(:kinds::text[])
+                                          order by told_version desc
+                                          limit 1) as newest
                             """)
                     .param("name", name)
                     .param("orders", texts(orders, id -> id))
