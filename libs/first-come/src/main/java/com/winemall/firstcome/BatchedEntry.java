@@ -1,5 +1,6 @@
 package com.winemall.firstcome;
 
+import com.winemall.starter.secret.Secret;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param arrivedAt by the clock of the gateway; an older gateway does not send it
 public record BatchedEntry(
         UUID poolId,
-        String token,
+        Secret token,
         int quantity,
         @Nullable String key,
         @Nullable String ticket,
-        @Nullable Instant arrivedAt) {
-
-    /// Leaves the token out.
-    @Override
-    public String toString() {
-        return "BatchedEntry[" + poolId + "]";
-    }
-}
+        @Nullable Instant arrivedAt) {}

@@ -46,6 +46,10 @@ public class EntryBatches {
     /// Returns when all admissions of the batch are committed.
     public <C> Replies answer(Batch batch, EntryApi<C> api) {
         rush.observe(batch.entries().size(), WINNERS_SAGAS);
+        return rush.answerFirst(batch.entries().size(), () -> replies(batch, api));
+    }
+
+    private <C> Replies replies(Batch batch, EntryApi<C> api) {
         var run = new Run<>(api);
         var slots = batch.entries().parallelStream().map(run::check).toList();
         slots.stream()
@@ -71,7 +75,8 @@ public class EntryBatches {
             var slot = new Slot<C>(entry.poolId());
             try {
                 slot.command =
-                        api.check(Caller.of(tokens.decode(entry.token())), entry).orElse(null);
+                        api.check(Caller.of(tokens.decode(entry.token().value())), entry)
+                                .orElse(null);
             } catch (RuntimeException e) {
                 slot.decision = refusal(problemOf(e, entry.poolId()));
             }

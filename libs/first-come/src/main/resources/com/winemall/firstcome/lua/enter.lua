@@ -18,13 +18,16 @@ local outdated
 -- `now` is set to the time of the arrival that is being decided.
 local clock, last_arrival = now, decided_until()
 
+-- The answers are counted here, and added to the pool's counters once for the whole batch.
+local counts = {}
+
 -- A reply without a result is repeated by the caller, so a request is counted with its result. People who
 -- came early are counted when they ask for theirs.
 local function answer(arrival, counter, ...)
   if not arrival.is_early then
-    count('requests')
+    counts.requests = (counts.requests or 0) + 1
     if counter then
-      count(counter)
+      counts[counter] = (counts[counter] or 0) + 1
     end
   end
   return { ... }
@@ -255,5 +258,8 @@ for at = 3, #ARGV, #FIELDS do
 end
 if is_ready then
   redis.call('HSET', POOL, 'lastArrival', string.format('%.0f', last_arrival))
+end
+for counter, times in pairs(counts) do
+  count(counter, times)
 end
 return { early_entries, replies }

@@ -36,8 +36,8 @@ local function add(name, amount)
   return redis.call('HINCRBY', POOL, name, amount)
 end
 
-local function count(code)
-  redis.call('HINCRBY', SECONDS, second .. ':' .. code, 1)
+local function count(code, times)
+  redis.call('HINCRBY', SECONDS, second .. ':' .. code, times or 1)
 end
 
 -- Entries wait at the gateway, so Redis learns of an arrival some time after it. An arrival is dated back by

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.BatchedEntry;
 import com.winemall.settings.AdultsOnly;
+import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -44,7 +45,13 @@ class ReleaseEntriesTest {
                 .isThrownBy(() ->
                         entries.check(
                                 caller,
-                                new BatchedEntry(UUID.randomUUID(), "token", 1, null, null, null)))
+                                new BatchedEntry(
+                                        UUID.randomUUID(),
+                                        new Secret("token"),
+                                        1,
+                                        null,
+                                        null,
+                                        null)))
                 .matches(refusal -> refusal.problem().code().equals(code));
     }
 }
