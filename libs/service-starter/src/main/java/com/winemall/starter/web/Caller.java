@@ -6,6 +6,7 @@ import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -111,9 +112,10 @@ public record Caller(
 
     /// A newer user-service may issue roles that this service does not know.
     private static Set<Role> rolesOf(Jwt token) {
-        var names = Objects.requireNonNullElse(token.getClaimAsStringList("roles"), List.of());
-        return Stream.of(Role.values())
-                .filter(role -> names.contains(role.name()))
-                .collect(Collectors.toSet());
+        // `getClaimAsStringList` would look for a converter each time, which slows a crowd down.
+        List<?> names = token.getClaims().get("roles") instanceof List<?> list ? list : List.of();
+        var roles = EnumSet.allOf(Role.class);
+        roles.removeIf(role -> !names.contains(role.name()));
+        return roles;
     }
 }

@@ -25,7 +25,8 @@ final class CallerArgumentResolver implements HandlerMethodArgumentResolver {
             NativeWebRequest request,
             @Nullable WebDataBinderFactory binders) {
         var authentication = SecurityContextHolder.getContext().getAuthentication();
-        return parameter.isOptional() && !(authentication instanceof JwtAuthenticationToken)
+        // `isOptional` comes last, because it parses the method's annotations in each call.
+        return !(authentication instanceof JwtAuthenticationToken) && parameter.isOptional()
                 ? null
                 : current();
     }
