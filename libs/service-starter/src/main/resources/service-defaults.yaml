@@ -86,7 +86,7 @@ spring:
       max-poll-records: 500
       properties:
         session.timeout.ms: 10000
-        heartbeat.interval.ms: 2000
+        heartbeat.interval.ms: 3000
         # Longer than any poll takes. During an outage the consumer is paused and stays in its group.
         max.poll.interval.ms: 300000
         partition.assignment.strategy: org.apache.kafka.clients.consumer.CooperativeStickyAssignor

@@ -9,8 +9,10 @@ import com.winemall.gateway.routing.UpstreamService;
 import com.winemall.tokens.Revocation;
 import jakarta.annotation.PreDestroy;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BinaryOperator;
 import org.slf4j.Logger;
@@ -62,6 +64,11 @@ public class Revocations {
                         ? known.getIfPresent(id)
                         : null;
         return revocation != null && revocation.includes(token);
+    }
+
+    /// Returns the ids of the members who have revoked tokens.
+    public Set<String> members() {
+        return Collections.unmodifiableSet(known.asMap().keySet());
     }
 
     /// Reads the list now. A failure is logged, and the next reading makes up for it.

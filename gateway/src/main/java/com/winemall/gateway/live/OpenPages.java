@@ -10,6 +10,7 @@ import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,11 @@ class OpenPages implements OrderFeed.Listener, SmartLifecycle {
     /// The token decoder accepts a token for some seconds after its expiry, because clocks differ.
     /// A WebSocket does not get this tolerance.
     boolean hasExpired(Jwt token) {
-        return !clock.instant().isBefore(Objects.requireNonNull(token.getExpiresAt()));
+        return hasExpired(token, clock.instant());
+    }
+
+    private static boolean hasExpired(Jwt token, Instant now) {
+        return !now.isBefore(Objects.requireNonNull(token.getExpiresAt()));
     }
 
     /// Whether this member, or the visitors at this address, have as many connections as they may.
@@ -190,15 +195,23 @@ class OpenPages implements OrderFeed.Listener, SmartLifecycle {
     }
 
     private void checkAll() {
+        revocations.members().forEach(this::closeRevoked);
         long nanos = System.nanoTime();
+        var now = clock.instant();
         for (var page : all) {
             var token = page.token();
-            if (token != null && hasExpired(token)) {
+            if (token != null && hasExpired(token, now)) {
                 page.close(CloseReason.EXPIRED);
-            } else if (token != null && revocations.include(token)) {
-                page.close(CloseReason.REVOKED);
             } else {
                 page.keepAlive(settings, nanos);
+            }
+        }
+    }
+
+    private void closeRevoked(String member) {
+        for (var page : byCustomer.getOrDefault(member, List.of())) {
+            if (revocations.include(Objects.requireNonNull(page.token()))) {
+                page.close(CloseReason.REVOKED);
             }
         }
     }

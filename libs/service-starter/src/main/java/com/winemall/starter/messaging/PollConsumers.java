@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.springframework.beans.factory.ObjectProvider;
@@ -101,7 +102,10 @@ public final class PollConsumers implements SmartLifecycle {
 
     @Override
     public void stop() {
-        containers.forEach(ConcurrentMessageListenerContainer::stop);
+        // Each consumer waits for its pending fetch when it closes, so all stop at the same time.
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            containers.forEach(container -> threads.execute(container::stop));
+        }
         handled.storeAdded();
         groups.leave(containers.stream().flatMap(PollConsumers::member).toList());
     }
@@ -146,13 +150,7 @@ public final class PollConsumers implements SmartLifecycle {
         var group = service + "." + listener.name();
         var settings = new ContainerProperties(listener.topics().toArray(String[]::new));
         settings.setGroupId(group);
-        // Offsets are committed at an interval instead of after each poll. After a crash, a few
-        // polls are then delivered again, which is harmless.
-        settings.setAckMode(AckMode.TIME);
-        settings.setAckTime(OFFSET_COMMIT_INTERVAL.toMillis());
-        settings.setSyncCommits(false);
-        // The last offsets are committed when a poll returns empty.
-        settings.setPollTimeout(OFFSET_COMMIT_INTERVAL.toMillis());
+        setOffsetCommits(settings, listener.pollMode());
         settings.setMessageListener(listener);
         settings.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(listener.name() + "."));
         settings.setIdleBetweenPolls(listener.pollMode().pause().toMillis());
@@ -172,5 +170,22 @@ public final class PollConsumers implements SmartLifecycle {
         container.setAlwaysClientIdSuffix(false);
         container.setCommonErrorHandler(new DefaultErrorHandler(Outage.backOff()));
         return container;
+    }
+
+    /// After a crash, the polls whose offsets were not committed are delivered again, which is
+    /// harmless.
+    private static void setOffsetCommits(ContainerProperties settings, PollMode mode) {
+        settings.setSyncCommits(false);
+        switch (mode) {
+            case IMMEDIATE -> {
+                // Polls can follow each other quickly, so their offsets are committed at an
+                // interval. The last ones are committed when a poll returns empty.
+                settings.setAckMode(AckMode.TIME);
+                settings.setAckTime(OFFSET_COMMIT_INTERVAL.toMillis());
+                settings.setPollTimeout(OFFSET_COMMIT_INTERVAL.toMillis());
+            }
+            // Each poll commits its own offsets, so an idle consumer need not wake up for them.
+            case BATCHED -> settings.setAckMode(AckMode.BATCH);
+        }
     }
 }

@@ -7,10 +7,10 @@ import java.time.Duration;
 public enum PollMode {
 
     /// For records that a customer or another service waits for.
-    IMMEDIATE(Duration.ZERO, Duration.ofMillis(500)),
+    IMMEDIATE(Duration.ZERO, Duration.ofSeconds(1)),
 
     /// For records that are not urgent: waiting a moment brings more of them in one transaction.
-    BATCHED(Duration.ofMillis(200), Duration.ofMillis(1500));
+    BATCHED(Duration.ofMillis(200), Duration.ofSeconds(3));
 
     private final Duration pause;
     private final Duration fetchWait;

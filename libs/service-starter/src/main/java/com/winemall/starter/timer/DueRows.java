@@ -20,7 +20,8 @@ public interface DueRows {
         return 500;
     }
 
-    /// The time from the end of one run to the start of the next.
+    /// The time from the end of one run to the start of the next. A timer that has found nothing
+    /// for a while runs at most once a second, until it finds a row again.
     default Duration interval() {
         return Duration.ofMillis(250);
     }

@@ -3,6 +3,7 @@ package com.winemall.starter.timer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -16,6 +17,11 @@ import org.springframework.transaction.support.TransactionOperations;
 final class DueRowsScheduler implements SchedulingConfigurer {
 
     private static final Logger log = LoggerFactory.getLogger(DueRowsScheduler.class);
+
+    /// A timer is idle when this many runs in a row have found no due rows.
+    private static final int EMPTY_RUNS_UNTIL_IDLE = 120;
+
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
     private final ObjectProvider<DueRows> timers;
     private final TransactionOperations transaction;
@@ -49,9 +55,17 @@ final class DueRowsScheduler implements SchedulingConfigurer {
                 .description("time since all rows that were due had been handled")
                 .tag("timer", rows.timerName())
                 .register(meters);
+        var emptyRuns = new AtomicLong();
+        long runsPerIdleInterval = Math.max(1, IDLE_INTERVAL.dividedBy(rows.interval()));
         return () -> {
+            long run = emptyRuns.incrementAndGet();
+            if (run > EMPTY_RUNS_UNTIL_IDLE && run % runsPerIdleInterval != 0) {
+                return;
+            }
             try {
-                handleAllDue(rows);
+                if (handleAllDue(rows)) {
+                    emptyRuns.set(0);
+                }
                 finishedAt.set(clock.millis());
             } catch (RuntimeException e) {
                 log.atError()
@@ -62,11 +76,15 @@ final class DueRowsScheduler implements SchedulingConfigurer {
         };
     }
 
-    private void handleAllDue(DueRows rows) {
+    /// @return whether any row was due
+    private boolean handleAllDue(DueRows rows) {
         int max = rows.batchMax();
+        boolean wasAnyDue = false;
         int handled;
         do {
             handled = transaction.execute(_ -> rows.handleDue(max));
+            wasAnyDue |= handled > 0;
         } while (handled >= max);
+        return wasAnyDue;
     }
 }

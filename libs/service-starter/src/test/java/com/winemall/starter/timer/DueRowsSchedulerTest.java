@@ -7,9 +7,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.transaction.support.TransactionOperations;
@@ -41,6 +43,20 @@ class DueRowsSchedulerTest {
 
         task.run();
         assertThat(delaySeconds()).isZero();
+    }
+
+    @Test
+    void an_idle_timer_skips_three_of_four_runs_until_it_finds_a_row() {
+        var rows = new Batches(Collections.nCopies(120, 0).toArray(Integer[]::new));
+        rows.left.addAll(List.of(1, 0));
+        var task = task(rows);
+
+        IntStream.range(0, 123).forEach(_ -> task.run());
+        assertThat(rows.left).containsExactly(1, 0);
+
+        task.run();
+        task.run();
+        assertThat(rows.left).isEmpty();
     }
 
     private Runnable task(DueRows rows) {
