@@ -264,12 +264,22 @@ class VipIT {
     void orders_during_a_database_outage_are_handled_afterwards() {
         var members = Stream.generate(api::aMember).limit(10).toList();
         var polls = meters.get("winemall.poll.records").tag("consumer", "vip").summary();
+        // The first poll of a partition reads the handled offsets from the database, and would fail
+        // before it is counted. These small orders reach all partitions beforehand.
+        var small = Stream.generate(() -> paid(members.getFirst(), 1)).limit(64).toList();
+        double records = polls.totalAmount() + small.size();
+        small.forEach(orders::send);
+        await().atMost(TIMEOUT).until(() -> polls.totalAmount() >= records);
+        awaitHandled(small.getLast());
         long before = polls.count();
 
         database.proxy().shut();
-        members.forEach(member -> orders.send(paid(member, 100)));
-        await("a second try").atMost(TIMEOUT).until(() -> polls.count() >= before + 2);
-        database.proxy().open();
+        try {
+            members.forEach(member -> orders.send(paid(member, 100)));
+            await("a second try").atMost(TIMEOUT).until(() -> polls.count() >= before + 2);
+        } finally {
+            database.proxy().open();
+        }
 
         await().atMost(TIMEOUT).until(() -> countVips(members) == members.size());
         assertThat(members)
