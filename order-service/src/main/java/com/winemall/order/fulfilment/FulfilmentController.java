@@ -1,6 +1,7 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
@@ -55,6 +56,7 @@ class FulfilmentController {
 
     private final SecureRandom random = new SecureRandom();
     private final OrderBatches batches;
+    private final CheckoutCommits checkouts;
     private final FindReadyOrdersHandler finding;
     private final Supplier<OrderSettings> settings;
     private final Carriers carriers;
@@ -63,12 +65,14 @@ class FulfilmentController {
 
     FulfilmentController(
             OrderBatches batches,
+            CheckoutCommits checkouts,
             FindReadyOrdersHandler finding,
             Supplier<OrderSettings> settings,
             Carriers carriers,
             OrderList list,
             Clock clock) {
         this.batches = batches;
+        this.checkouts = checkouts;
         this.finding = finding;
         this.settings = settings;
         this.carriers = carriers;
@@ -106,10 +110,8 @@ class FulfilmentController {
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
         var wanted = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
         var outcome =
-                batches.change(
-                        new OrderId(id),
-                        order -> order.customerId().equals(caller.id()),
-                        it -> it.fulfilment().choose(wanted));
+                checkouts.change(
+                        new OrderId(id), caller.id(), it -> it.fulfilment().choose(wanted));
         return OrderView.of(done(id, outcome));
     }
 

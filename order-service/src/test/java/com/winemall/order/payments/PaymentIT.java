@@ -198,18 +198,28 @@ class PaymentIT {
     void a_payment_whose_browser_never_came_back_is_confirmed() {
         var order = shop.accepted();
 
-        var reported = inBackground(() -> shop.webhook("good", order + " pay_1"));
+        shop.webhook("good", order + " pay_1").expect(204);
         saga.await(order, PaymentAuthorized.class);
         var late = customer.pay(order, "pay_1");
         saga.commitStock(order);
 
-        reported.join().expect(204);
         assertThat(late.code()).isEqualTo("NOT_PAYABLE");
         customer.awaitStatus(order, "PREPARING");
         shop.report(order + " pay_1");
         shop.report(new OrderId(UUID.randomUUID()) + " pay_1");
         assertThat(provider.booksOf(order).captured()).isEqualTo(TOTAL);
         assertThat(provider.callsAbout(order)).hasSize(2);
+    }
+
+    @Test
+    void the_provider_is_not_asked_about_the_approval_of_an_order_that_is_paid() {
+        var order = shop.pay(shop.accepted());
+        provider.down(true);
+        try {
+            shop.webhook("good", order + " pay_1").expect(204);
+        } finally {
+            provider.down(false);
+        }
     }
 
     /// A window that does not wait for our confirmation, and a browser that never came back.

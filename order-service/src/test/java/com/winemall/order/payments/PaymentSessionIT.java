@@ -1,10 +1,12 @@
 package com.winemall.order.payments;
 
+import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Shop.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -54,6 +56,31 @@ class PaymentSessionIT {
         shop.customer.post(path, "{\"termsVersion\":\"2027-01-01\"}");
 
         assertThat(shop.get(order).text("termsVersion")).isEqualTo("2026-12-20");
+    }
+
+    @Test
+    void checkouts_at_the_same_time_change_only_their_customers_own_payable_orders() {
+        var own = Stream.generate(shop::accepted).limit(4).toList();
+        var undecided = shop.placed();
+        var foreign = shop.accepted();
+        var stranger = shop.newCustomer();
+        var orders = Stream.concat(own.stream(), Stream.of(undecided, foreign)).toList();
+
+        var statuses =
+                atOnce(
+                        orders.size(),
+                        i -> {
+                            var caller = orders.get(i).equals(foreign) ? stranger : shop.customer;
+                            var terms = "{\"termsVersion\":\"v%d\"}".formatted(i);
+                            return caller.post(orders.get(i), "payment-sessions", terms).status();
+                        });
+
+        assertThat(statuses).containsExactly(201, 201, 201, 201, 409, 404);
+        assertThat(own)
+                .map(order -> shop.get(order).text("termsVersion"))
+                .containsExactly("v0", "v1", "v2", "v3");
+        assertThat(shop.get(undecided).has("termsVersion")).isFalse();
+        assertThat(shop.get(foreign).has("termsVersion")).isFalse();
     }
 
     @Test

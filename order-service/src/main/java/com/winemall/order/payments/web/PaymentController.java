@@ -4,10 +4,10 @@ import static com.winemall.order.orders.web.OrderProblem.refused;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.core.Charge;
+import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.PayOrder;
 import com.winemall.order.orders.core.PayOrder.Outcome;
@@ -32,7 +32,6 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -49,23 +48,20 @@ class PaymentController {
 
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
-    private final Orders orders;
     private final RewindGate rewinds;
-    private final OrderBatches batches;
+    private final CheckoutCommits checkouts;
     private final PayerListener payers;
 
     PaymentController(
             PayOrderHandler paying,
             PaymentProvider provider,
-            Orders orders,
             RewindGate rewinds,
-            OrderBatches batches,
+            CheckoutCommits checkouts,
             PayerListener payers) {
         this.paying = paying;
         this.provider = provider;
-        this.orders = orders;
         this.rewinds = rewinds;
-        this.batches = batches;
+        this.checkouts = checkouts;
         this.payers = payers;
     }
 
@@ -81,28 +77,29 @@ class PaymentController {
             HttpServletRequest request) {
         requireProvider();
         rewinds.requireSelling();
+        var terms = body == null ? null : body.termsVersion();
         var order =
-                orders.find(new OrderId(id))
-                        .filter(found -> found.customerId().equals(caller.id()))
+                checkouts
+                        .change(new OrderId(id), caller.id(), it -> acceptTerms(it, terms))
                         .orElseThrow(() -> OrderProblem.notFound(id));
         paying.refusal(order)
                 .ifPresent(refusal -> {
                     throw problem(refusal);
                 });
         payers.paying(order, caller.mailbox());
-        if (body != null
-                && body.termsVersion() != null
-                && order.checkout().termsVersion() == null) {
-            var terms = body.termsVersion();
-            batches.changeAll(
-                    Set.of(order.id()), batch -> batch.get(order.id()).acceptTerms(terms));
-        }
         var charge = new Charge(order.id(), order.total(), 1, null);
         return switch (provider.begin(charge, pageOf(order, request))) {
             case PaymentPage(var url, var parameters) ->
                     new PaymentSession(url, charge.amount(), parameters);
             case NotDone _ -> throw problem(new Outcome.Unavailable(order));
         };
+    }
+
+    private Order acceptTerms(LockedOrder locked, @Nullable String version) {
+        if (version != null && paying.refusal(locked.order()).isEmpty()) {
+            locked.acceptTerms(version);
+        }
+        return locked.order();
     }
 
     /// The order's page, at the address by which the browser knows the shop.

@@ -19,6 +19,7 @@ import com.winemall.order.payments.PayOrderHandler;
 import com.winemall.order.payments.PaymentRefunds;
 import com.winemall.order.payments.dispute.DisputeHandler;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,12 +67,16 @@ class PaymentNoticeHandler {
         if (order == null) {
             return true;
         }
+        var approved = notice.approved();
+        // Most approvals are reported after the customer's browser has come back and paid.
+        if (approved != null && order.status() == OrderStatus.PREPARING) {
+            return true;
+        }
         payments.askNow(order.id(), clock.instant());
         refunds.lookNow(order.id());
         if (!order.awaitsPayment()) {
             return look(order);
         }
-        var approved = notice.approved();
         return approved == null || order.status() == OrderStatus.PAYING || pay(order, approved);
     }
 
@@ -86,9 +91,12 @@ class PaymentNoticeHandler {
         return true;
     }
 
-    /// Pays the order as if the customer's browser had come back with the token.
+    /// Pays the order as if the customer's browser had come back with the token. It does not wait
+    /// for the capture, because a provider repeats a webhook that is not answered within seconds.
     private boolean pay(Order order, PaymentToken approved) {
-        var outcome = paying.handle(new PayOrder(order.id(), order.customerId(), approved));
+        var outcome =
+                paying.handle(
+                        new PayOrder(order.id(), order.customerId(), approved), Duration.ZERO);
         log.atInfo()
                 .addKeyValue("orderId", order.id())
                 .addKeyValue("outcome", outcome.getClass().getSimpleName())
