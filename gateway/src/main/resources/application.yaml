@@ -115,7 +115,9 @@ winemall:
   timeouts:
     ordinary: 5s
     credentials: 10s
+    checkout: 15s
     payment: 15s
+    webhook: 15s
     entry: 15s
     waiting: 5s
     operations: 15s
@@ -127,7 +129,9 @@ winemall:
   requests-at-once-max:
     ordinary: 32
     credentials: 16
+    checkout: 64
     payment: 64
+    webhook: 16
   tokens.keys: ${winemall.services.user-service.address}/.well-known/jwks.json
   limits:
     redis: redis://${spring.data.redis.host:127.0.0.1}:${spring.data.redis.port:16379}

@@ -77,7 +77,7 @@ class OutageIT {
     }
 
     @Test
-    void payments_that_hang_do_not_affect_orders() {
+    void payments_that_hang_do_not_affect_orders_checkouts_or_webhooks() {
         IntStream.range(0, 6)
                 .parallel()
                 .mapToObj(_ -> Client.of(port))
@@ -86,6 +86,8 @@ class OutageIT {
 
         assertThat(status("/api/orders/1/payment")).isEqualTo(503);
         assertThat(status("/api/orders/1")).isEqualTo(200);
+        assertThat(status("/api/orders/1/payment-sessions")).isEqualTo(200);
+        assertThat(status("/api/payments/notifications")).isEqualTo(200);
         assertThat(status("/api/events/1")).isEqualTo(200);
         await().atMost(Duration.ofSeconds(10)).until(() -> status("/api/orders/1/payment") == 200);
     }

@@ -1,6 +1,7 @@
 package com.winemall.gateway.routing;
 
 import static com.winemall.gateway.routing.TimeoutProfile.AUDIT;
+import static com.winemall.gateway.routing.TimeoutProfile.CHECKOUT;
 import static com.winemall.gateway.routing.TimeoutProfile.CREDENTIALS;
 import static com.winemall.gateway.routing.TimeoutProfile.DOCUMENTS;
 import static com.winemall.gateway.routing.TimeoutProfile.ENTRY;
@@ -10,6 +11,7 @@ import static com.winemall.gateway.routing.TimeoutProfile.OPERATIONS;
 import static com.winemall.gateway.routing.TimeoutProfile.ORDINARY;
 import static com.winemall.gateway.routing.TimeoutProfile.PAYMENT;
 import static com.winemall.gateway.routing.TimeoutProfile.WAITING;
+import static com.winemall.gateway.routing.TimeoutProfile.WEBHOOK;
 import static com.winemall.gateway.routing.UpstreamService.COUPON_SERVICE;
 import static com.winemall.gateway.routing.UpstreamService.NOTIFICATION_SERVICE;
 import static com.winemall.gateway.routing.UpstreamService.ORDER_ORCHESTRATOR;
@@ -48,13 +50,14 @@ class Routes {
     RouteLocator routeLocator() {
         add(ORDER_SERVICE, LIVE, "/api/orders/live", "/api/live");
         add(ORDER_ORCHESTRATOR, ORDINARY, "/api/orders/*/timeline");
+        add(ORDER_SERVICE, CHECKOUT, "/api/orders/*/fulfilment", "/api/orders/*/payment-sessions");
         add(
                 ORDER_SERVICE,
                 PAYMENT,
                 "/api/orders/*/payment",
                 "/api/orders/*/payment-*",
                 "/api/orders/*/deadline");
-        add(ORDER_SERVICE, PAYMENT, "/api/payments/notifications");
+        add(ORDER_SERVICE, WEBHOOK, "/api/payments/notifications");
         add(ORDER_SERVICE, EXPORT, "/api/payments/statement", "/api/reports/**");
         add(ORDER_SERVICE, ORDINARY, "/api/payments/**");
         add(ORDER_SERVICE, WAITING, PreferWait::isIn, "/api/orders");

@@ -6,8 +6,16 @@ public enum TimeoutProfile {
     ORDINARY,
     /// Passwords are slow to check on purpose. These calls also have stricter rate limits.
     CREDENTIALS,
+    /// The steps before the provider's page. The last winners of a release must not wait for these
+    /// behind the requests of those who are already back from that page.
+    CHECKOUT,
+
     /// Waits for the payment provider and for the stock to be committed.
     PAYMENT,
+
+    /// The payment provider's reports. It waits only a few seconds for an answer, and then sends
+    /// the report again.
+    WEBHOOK,
     /// Entering a sale or claiming a coupon, which thousands of customers do at the same time. A
     /// batch that takes longer costs all waiting entries their place in the queue, so the timeout
     /// has to be longer than a busy service needs.
