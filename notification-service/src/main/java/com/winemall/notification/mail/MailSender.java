@@ -31,6 +31,12 @@ class MailSender extends LeasedCalls<ClaimedMail> {
 
     static final int CALLS_MAX = 256;
 
+    /// Only so many mails are under way while the winners of a release pay. The mails that waited
+    /// for the end of the rush would otherwise all start together, and delay the payments (ADR 51).
+    static final int CALLS_MAX_WHILE_WINNERS_PAY = 16;
+
+    private static final Duration WINNERS_PAY_WITHIN = Duration.ofMinutes(2);
+
     private static final Logger log = LoggerFactory.getLogger(MailSender.class);
 
     /// Calls start at multiples of this, so that several share a commit.
@@ -80,11 +86,14 @@ class MailSender extends LeasedCalls<ClaimedMail> {
                                 .build());
     }
 
-    /// Claims no mails during a rush, so that the sagas can run first. The waiting mails keep their
-    /// order.
+    /// Claims no mails during a rush, so that the sagas can run first, and only few after it. The
+    /// waiting mails keep their order.
     @Override
     protected List<ClaimedMail> lease(Instant now, Instant until, int max) {
-        return rush.isOn() ? List.of() : mails.claim(max);
+        int underWay = CALLS_MAX - max;
+        int free =
+                rush.beganWithin(WINNERS_PAY_WITHIN) ? CALLS_MAX_WHILE_WINNERS_PAY - underWay : max;
+        return rush.isOn() || free <= 0 ? List.of() : mails.claim(free);
     }
 
     @Override

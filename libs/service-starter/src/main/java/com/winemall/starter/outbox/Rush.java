@@ -27,6 +27,7 @@ public final class Rush {
     private long endNanos = beginNanos;
     private long nextBatchByNanos = beginNanos;
     private int batches;
+    private boolean hasSeenCrowd;
 
     /// Begins or prolongs a rush if this many people are being served together.
     ///
@@ -36,6 +37,7 @@ public final class Rush {
         if (people >= CROWD) {
             beginNanos = now - endNanos < 0 ? beginNanos : now;
             endNanos = now + lasting.toNanos();
+            hasSeenCrowd = true;
         }
     }
 
@@ -62,6 +64,11 @@ public final class Rush {
         long now = System.nanoTime();
         return (batches > 0 || now - nextBatchByNanos < 0)
                 && now - beginNanos < HEAD_START.toNanos();
+    }
+
+    /// Whether the last rush began less than this time ago. It may have ended since.
+    public synchronized boolean beganWithin(Duration time) {
+        return hasSeenCrowd && System.nanoTime() - beginNanos < time.toNanos();
     }
 
     /// A crowd that stays for longer than [#DELAY_MAX] is the shop's normal load, and no rush.
