@@ -49,6 +49,16 @@ final class EmbeddedBackends implements Backends {
         // Runs after the application contexts are closed, which takes long without their servers. A
         // broker without its directory halts the JVM.
         SpringApplication.getShutdownHandlers().add(this::stopAndDelete);
+        // Spring Boot runs these handlers only if an application was started, which the tests that
+        // need
+        // nothing but a database do not do.
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> {
+                            if (toStop.stream().allMatch(PostgresServer.class::isInstance)) {
+                                stopAndDelete();
+                            }
+                        }));
     }
 
     @Override
@@ -71,10 +81,11 @@ final class EmbeddedBackends implements Backends {
         return server;
     }
 
-    private void stopAndDelete() {
+    private synchronized void stopAndDelete() {
         try {
             for (var server : toStop) {
                 server.close();
+                toStop.remove(server);
             }
         } catch (Exception e) {
             throw new IllegalStateException("test server not stopped", e);
