@@ -143,7 +143,7 @@ public final class CrowdBench {
             tab.idleUntil(
                     now() + between(THINKING_MIN, order == null ? LOSERS_STAY_MAX : THINKING_MAX));
             if (order != null) {
-                visit.pay(order, between(APPROVING_MIN, APPROVING_MAX));
+                pay(visit, order);
             }
         } catch (IOException | RuntimeException e) {
             results.error(
@@ -152,6 +152,15 @@ public final class CrowdBench {
                             : e.toString());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void pay(Visit visit, String order) throws IOException, InterruptedException {
+        try {
+            visit.pay(order, between(APPROVING_MIN, APPROVING_MAX));
+        } catch (IOException | RuntimeException e) {
+            results.unableToPay.incrementAndGet();
+            throw e;
         }
     }
 
@@ -251,6 +260,7 @@ public final class CrowdBench {
         print("  from click to answer     %s", results.answers);
         if (sale.isRelease()) {
             print("  until a winner can pay   %s", results.wins);
+            print("  to the provider's page   %s", results.checkouts);
             print("  paying                   %s", results.payments);
         }
         results.setbacks.forEach(
@@ -262,7 +272,7 @@ public final class CrowdBench {
                 pages,
                 results.answers.count(),
                 results.answers.secondsAt(1),
-                results.wins.count(),
+                results.wins.count() - results.unableToPay.get(),
                 sale.isRelease() ? "can pay" : "have a coupon",
                 results.wins.secondsAt(1));
         return results.errors.isEmpty()

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// What the pages of a crowd have seen.
 final class Results {
@@ -12,7 +13,11 @@ final class Results {
     final Times loads = new Times();
     final Times answers = new Times();
     final Times wins = new Times();
+    final Times checkouts = new Times();
     final Times payments = new Times();
+
+    /// The winners who saw an error after their order had become payable.
+    final AtomicInteger unableToPay = new AtomicInteger();
 
     /// What went wrong for a customer, and how often.
     final Map<String, Integer> errors = new ConcurrentSkipListMap<>();

@@ -201,6 +201,7 @@ final class Visit {
     /// @param approving milliseconds that the customer spends on the provider's page
     void pay(String order, long approving) throws IOException, InterruptedException {
         var path = "/api/orders/" + order;
+        long pressed = now();
         tab.call(
                 "PUT",
                 path + "/fulfilment",
@@ -214,6 +215,7 @@ final class Visit {
                         "{\"termsVersion\":\"template\"}",
                         Map.of(),
                         CHECKOUT_ATTEMPTS);
+        results.checkouts.addSince(pressed);
         tab.leavePage();
         waitFor(approving);
         var wayBack = approve(field(session.text(), "url"));
