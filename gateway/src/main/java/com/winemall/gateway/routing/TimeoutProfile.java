@@ -13,8 +13,8 @@ public enum TimeoutProfile {
     /// Waits for the payment provider and for the stock to be committed.
     PAYMENT,
 
-    /// The payment provider's reports. It waits only a few seconds for an answer, and then sends
-    /// the report again.
+    /// Webhooks of the payment provider, which sends them again unless they are answered within
+    /// seconds.
     WEBHOOK,
     /// Entering a sale or claiming a coupon, which thousands of customers do at the same time. A
     /// batch that takes longer costs all waiting entries their place in the queue, so the timeout

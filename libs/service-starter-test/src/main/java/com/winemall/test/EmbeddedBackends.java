@@ -50,8 +50,7 @@ final class EmbeddedBackends implements Backends {
         // broker without its directory halts the JVM.
         SpringApplication.getShutdownHandlers().add(this::stopAndDelete);
         // Spring Boot runs these handlers only if an application was started, which the tests that
-        // need
-        // nothing but a database do not do.
+        // need nothing but a database do not do.
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> {

@@ -56,7 +56,7 @@ public class PayOrderHandler {
         this.turns = bulkheads.bulkhead("payments");
     }
 
-    /// Pays for a customer who waits for the answer, which waits a few seconds for the capture.
+    /// Handles a customer's own request, whose answer waits a few seconds for the capture.
     public Outcome handle(PayOrder command) {
         return handle(command, settings.get().payments().answerTimeout());
     }

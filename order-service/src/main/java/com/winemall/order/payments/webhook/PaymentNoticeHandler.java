@@ -68,7 +68,7 @@ class PaymentNoticeHandler {
             return true;
         }
         var approved = notice.approved();
-        // Most approvals are reported after the customer's browser has come back and paid.
+        // An approval tells nothing new if the customer's browser has come back and paid first.
         if (approved != null && order.status() == OrderStatus.PREPARING) {
             return true;
         }
