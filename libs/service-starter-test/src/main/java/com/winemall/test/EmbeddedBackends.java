@@ -84,8 +84,8 @@ final class EmbeddedBackends implements Backends {
         try {
             for (var server : toStop) {
                 server.close();
-                toStop.remove(server);
             }
+            toStop.clear();
         } catch (Exception e) {
             throw new IllegalStateException("test server not stopped", e);
         }
