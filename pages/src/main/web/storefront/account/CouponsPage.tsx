@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { accountTexts } from "../../messages/account";
 import { orderTexts } from "../../messages/orders";
@@ -30,9 +30,12 @@ export function CouponsPage() {
   const coupons = useLoaded<PageOf<Coupon>>("/api/coupons?size=100");
   const campaigns = useLoaded<PageOf<Campaign>>("/api/coupon-campaigns?size=100", undefined, true);
   const [claimed, setClaimed] = useState<Coupon[]>([]);
-  useChanges((change) => {
-    const isKnown = claimed.some(({ campaignId }) => campaignId === change?.id);
-    if (!change || (change.type === "coupon" && !isKnown)) void coupons.reload();
+  /** The last claim for each campaign. Its coupon may be pushed before its answer has come. */
+  const claims = useRef(new Map<string, Promise<Claim>>()).current;
+  useChanges(async (change) => {
+    if (change && change.type !== "coupon") return;
+    const [claim] = await Promise.allSettled([change && claims.get(change.id)]);
+    if (claim.status === "rejected" || claim.value?.outcome !== "ASSIGNED") void coupons.reload();
   });
   if (!coupons.data) return <Unloaded loaded={coupons} />;
   if (!campaigns.data) return <Unloaded loaded={campaigns} />;
@@ -48,7 +51,8 @@ export function CouponsPage() {
       now() < Date.parse(validUntil) &&
       (!validFrom || Date.parse(validFrom) <= now() + SHOWN_AHEAD),
   );
-  const giveBack = async ({ code }: Coupon) => {
+  const giveBack = async ({ code, campaignId }: Coupon) => {
+    claims.delete(campaignId);
     await call("DELETE", `/api/coupons/${code}`);
     setClaimed((before) => before.filter((it) => it.code !== code));
     await Promise.all([coupons.reload(), campaigns.reload()]);
@@ -64,6 +68,7 @@ export function CouponsPage() {
             key={campaign.id}
             campaign={campaign}
             reload={() => Promise.all([coupons.reload(), campaigns.reload()])}
+            onClaim={(claim) => claims.set(campaign.id, claim)}
             onCoupon={(code) =>
               setClaimed((before) => [
                 ...before,
@@ -88,10 +93,11 @@ export function CouponsPage() {
 type OfferProps = {
   campaign: Campaign;
   reload: () => Promise<unknown>;
+  onClaim: (claim: Promise<Claim>) => void;
   onCoupon: (code: string) => void;
 };
 
-function Offer({ campaign, reload, onCoupon }: OfferProps) {
+function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   const path = `/api/coupon-campaigns/${campaign.id}/claims`;
   const isEarly = useSecondsLeft(campaign.validFrom) > 0;
   const [isBack, setBack] = useState(mayHavePlace(campaign.id));
@@ -114,7 +120,9 @@ function Offer({ campaign, reload, onCoupon }: OfferProps) {
   const take = () =>
     run(async () => {
       rememberPlace(campaign.id);
-      const answer = await enterOnce<Claim>(path, {});
+      const sent = enterOnce<Claim>(path, {});
+      onClaim(sent);
+      const answer = await sent;
       setClaim(answer);
       if (answer.outcome === "ASSIGNED") onCoupon(answer.couponCode);
       if (!isConnected()) await reload();
