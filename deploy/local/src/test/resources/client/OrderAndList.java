@@ -25,12 +25,9 @@ class OrderAndList {
                         .build());
         var orders = new OrderApi(client);
 
-        var wine =
-                new ProductApi(client)
-                        .productSearch(
-                                arguments[2], null, null, null, null, null, null, null, 0, 1, null)
-                        .getContent()
-                        .getFirst();
+        // Parameters are set by name, so that a new optional one does not break this program.
+        var search = ProductApi.APIProductSearchRequest.newBuilder().q(arguments[2]).build();
+        var wine = new ProductApi(client).productSearch(search).getContent().getFirst();
         for (int bottles = 1; bottles <= 3; bottles++) {
             var order =
                     new NewOrder()
@@ -41,10 +38,8 @@ class OrderAndList {
         }
 
         System.out.println("by page: " + bottles(orders, 0, null) + bottles(orders, 1, null));
-        var newest =
-                orders.orderList(null, 0, 1, null, null, null, null, null, null)
-                        .getContent()
-                        .getFirst();
+        var first = OrderApi.APIOrderListRequest.newBuilder().size(1).build();
+        var newest = orders.orderList(first).getContent().getFirst();
         System.out.println("after the newest: " + bottles(orders, 0, newest.getId()));
 
         try {
@@ -58,9 +53,8 @@ class OrderAndList {
     /// The quantities of a page of two orders.
     private static List<Integer> bottles(OrderApi orders, int page, UUID after)
             throws ApiException {
-        return orders.orderList(null, page, 2, after, null, null, null, null, null)
-                .getContent()
-                .stream()
+        var request = OrderApi.APIOrderListRequest.newBuilder().page(page).size(2).after(after);
+        return orders.orderList(request.build()).getContent().stream()
                 .map(order -> order.getLines().getFirst().getQuantity())
                 .toList();
     }

@@ -42,7 +42,7 @@ class GeneratedClientIT {
                 "--library=native",
                 "--output=" + client,
                 "--global-property=apis=Order:Product,models,supportingFiles,apiTests=false,modelTests=false,apiDocs=false,modelDocs=false",
-                "--additional-properties=useJackson3=true,useJakartaEe=true,openApiNullable=false");
+                "--additional-properties=useJackson3=true,useJakartaEe=true,openApiNullable=false,useSingleRequestParameter=true");
         var program =
                 Files.copy(
                         Path.of("src/test/resources/client/OrderAndList.java"),
