@@ -93,7 +93,8 @@ record YearOfOrders(String order, String customer, String release) {
                 """
                 insert into withdrawal (id, order_id, product_id, name, quantity, status,
                     requested_at)
-                select id, id, id, 'A wine', 1, 'REQUESTED', placed_at
+                select id, id, (lines -> 0 ->> 'productId')::uuid, 'A wine', 1, 'REQUESTED',
+                    placed_at
                 from customer_order
                 where number % 500 = 0;
                 insert into returned_money
