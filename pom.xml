@@ -19,8 +19,8 @@
   <modules>
     <module>libs/contracts</module>
     <module>libs/settings</module>
-    <module>libs/embedded</module>
-    <module>libs/service-starter-test</module>
+    <module>testing/embedded</module>
+    <module>testing/support</module>
     <module>libs/tokens</module>
     <module>libs/service-starter</module>
     <module>libs/first-come</module>
@@ -32,13 +32,13 @@
     <module>notification-service</module>
     <module>order-orchestrator</module>
     <module>coupon-service</module>
-    <module>simulation</module>
+    <module>testing/simulation</module>
     <module>pages</module>
     <module>gateway</module>
     <module>pages/tests</module>
     <module>deploy/all-in-one</module>
-    <module>deploy/simulators</module>
-    <module>deploy/local</module>
+    <module>tools/simulators</module>
+    <module>tools/local-mall</module>
     <module>deploy/k8s</module>
   </modules>
 
@@ -189,7 +189,7 @@
       </dependency>
       <dependency>
         <groupId>com.winemall</groupId>
-        <artifactId>service-starter-test</artifactId>
+        <artifactId>test-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Runs Maven on a JDK 25, and reads the reports of its tests; sourced by .ci/run and .ci/full.
 
-. deploy/local/jdk.sh
+. tools/local-mall/jdk.sh
 JAVA_HOME=$(find_jdk_25)
 export JAVA_HOME
 export MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow"

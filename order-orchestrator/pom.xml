@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>
-      <artifactId>service-starter-test</artifactId>
+      <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -69,7 +69,7 @@
         </dependency>
         <dependency>
           <groupId>com.winemall</groupId>
-          <artifactId>service-starter-test</artifactId>
+          <artifactId>test-support</artifactId>
           <scope>test</scope>
           <exclusions>
             <!-- What is tested is what is shipped: no servlets, no second security on the class path. -->

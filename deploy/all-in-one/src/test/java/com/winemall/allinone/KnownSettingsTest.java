@@ -96,7 +96,7 @@ class KnownSettingsTest {
                 "deploy/compose/update",
                 "deploy/images/build",
                 "deploy/k8s/README.md",
-                "deploy/local/pom.xml",
+                "tools/local-mall/pom.xml",
                 "docs/merchant.md",
                 "docs/settings.md"
             })

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class SampleShopSearchIT {
 
-    private static final Path WINES = Path.of("../deploy/local/src/main/resources/wines.json");
+    private static final Path WINES = Path.of("../tools/local-mall/src/main/resources/wines.json");
 
     private final Products products;
     private final ProductQueries queries;

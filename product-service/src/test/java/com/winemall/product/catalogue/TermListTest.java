@@ -89,7 +89,7 @@ class TermListTest {
     void all_terms_of_the_sample_wines_are_listed() {
         var wines =
                 JsonMapper.shared()
-                        .readTree(Path.of("../deploy/local/src/main/resources/wines.json"));
+                        .readTree(Path.of("../tools/local-mall/src/main/resources/wines.json"));
 
         assertThat(wines)
                 .isNotEmpty()

@@ -8,8 +8,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>local</artifactId>
-  <name>local</name>
+  <artifactId>local-mall</artifactId>
+  <name>local-mall</name>
   <description>The mall on one machine, without containers</description>
 
   <dependencies>

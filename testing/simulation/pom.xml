@@ -5,6 +5,7 @@
     <groupId>com.winemall</groupId>
     <artifactId>winemall</artifactId>
     <version>1.0.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>simulation</artifactId>
@@ -42,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>
-      <artifactId>service-starter-test</artifactId>
+      <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -61,7 +62,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn test-compile -pl simulation -am -Pmutations; the report is in target/pit-reports. -->
+      <!-- mvn test-compile -pl testing/simulation -am -Pmutations; the report is in target/pit-reports. -->
       <id>mutations</id>
       <build>
         <plugins>
@@ -118,10 +119,10 @@
                   </excludedClasses>
                   <!-- The unit tests of these classes kill mutants, too. -->
                   <additionalClasspathElements>
-                    <path>${project.basedir}/../coupon-service/target/test-classes</path>
-                    <path>${project.basedir}/../order-orchestrator/target/test-classes</path>
-                    <path>${project.basedir}/../order-service/target/test-classes</path>
-                    <path>${project.basedir}/../product-service/target/test-classes</path>
+                    <path>${project.basedir}/../../coupon-service/target/test-classes</path>
+                    <path>${project.basedir}/../../order-orchestrator/target/test-classes</path>
+                    <path>${project.basedir}/../../order-service/target/test-classes</path>
+                    <path>${project.basedir}/../../product-service/target/test-classes</path>
                   </additionalClasspathElements>
                   <targetTests>
                     <test>com.winemall.simulation.*Simulation</test>

@@ -151,7 +151,7 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
                             .toAbsolutePath()
                             .getParent()
                             .getParent();
-            home = new MallHome(project, project.resolve("deploy/local/target/killed-mall"));
+            home = new MallHome(project, project.resolve("tools/local-mall/target/killed-mall"));
             client = new MallClient(Addresses.gateway(settings(false)));
             home.forgetData();
             parts = parts(false);

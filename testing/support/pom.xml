@@ -8,8 +8,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>service-starter-test</artifactId>
-  <name>service-starter-test</name>
+  <artifactId>test-support</artifactId>
+  <name>test-support</name>
   <description>What a service's tests need: PostgreSQL, Kafka and Redis, access tokens, a clock, the architecture's rules</description>
 
   <dependencies>

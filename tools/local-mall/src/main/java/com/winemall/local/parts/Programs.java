@@ -18,7 +18,7 @@ final class Programs {
     static final String ALL_IN_ONE = "deploy/all-in-one";
 
     /// The module with the simulators.
-    static final String SIMULATORS = "deploy/simulators";
+    static final String SIMULATORS = "tools/simulators";
 
     /// How long a service still serves requests after it was asked to stop. Several times longer
     /// than the gateway needs to read the changed list (`winemall.instances.read-every`), but
@@ -182,7 +182,7 @@ final class Programs {
 
     private List<String> allInOneOptions() {
         var options = options(heap(192, 448, 1280), app(ALL_IN_ONE).classPath());
-        var directives = home.project().resolve("deploy/local/compiler-directives.json");
+        var directives = home.project().resolve("tools/local-mall/compiler-directives.json");
         options.addAll(0, OPTIMISE_LESS);
         options.addAll(0, INLINE_LESS);
         options.addAll(0, HUGE_PAGES);

@@ -68,7 +68,7 @@ final class ComposedMall {
         assumeTrue(answers("docker", "version"), "no Docker engine answers");
         assumeTrue(answers("docker", "compose", "version"), "docker has no compose");
         var directory = project().resolve("deploy/compose");
-        var secrets = project().resolve("deploy/local/target/composed-mall.env");
+        var secrets = project().resolve("tools/local-mall/target/composed-mall.env");
         try {
             Files.deleteIfExists(secrets);
             run(
