@@ -724,7 +724,7 @@ components:
           whenOutOfStock:
             $ref: "#/components/schemas/WhenOutOfStock"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           paymentWindow:
             type: string
             format: duration
@@ -2163,7 +2163,7 @@ components:
           - decidedAt
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           outcome:
@@ -2221,7 +2221,7 @@ components:
           - at
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           ticket:
@@ -2286,7 +2286,7 @@ components:
           - at
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           ticket:
@@ -2350,7 +2350,7 @@ components:
           - at
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           ticket:
@@ -2411,7 +2411,7 @@ components:
           - at
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           ticket:
@@ -2526,7 +2526,7 @@ components:
           - at
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           ticket:
@@ -2615,7 +2615,7 @@ components:
           - at
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           ticket:
@@ -2673,7 +2673,7 @@ components:
           - at
         properties:
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           ticket:
@@ -3137,7 +3137,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
             format: int32
@@ -3175,7 +3175,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
             format: int32
@@ -3231,7 +3231,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
             format: int32
@@ -3270,7 +3270,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           requested:
             type: integer
             format: int32
@@ -3311,7 +3311,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           quantity:
             type: integer
             format: int32
@@ -3443,7 +3443,7 @@ components:
           whenOutOfStock:
             $ref: "#/components/schemas/WhenOutOfStock"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           holdFor:
             type: string
             format: duration
@@ -3709,7 +3709,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           version:
             type: integer
             format: int32
@@ -3755,7 +3755,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           productId:
             $ref: "#/components/schemas/ProductId"
           quantity:
@@ -3808,7 +3808,7 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           givenBack:
             type: integer
             format: int32
@@ -3860,10 +3860,10 @@ components:
           commandId:
             $ref: "#/components/schemas/CommandId"
           eventId:
-            $ref: "#/components/schemas/EventId"
+            $ref: "#/components/schemas/SaleId"
           heir:
             allOf:
-              - $ref: "#/components/schemas/EventId"
+              - $ref: "#/components/schemas/SaleId"
             description: "another sale event that gets them instead, if it is planned or open with this product"
           writtenOff:
             type: integer
@@ -5729,10 +5729,10 @@ components:
       type: string
       format: uuid
       description: "Identifies a member. Not an e-mail address, because those change."
-    EventId:
+    SaleId:
       type: string
       format: uuid
-      description: Identifies a sale event.
+      description: Identifies a sale, which is a release or an allocation.
     LocalizedText:
       type: object
       required:

@@ -13,7 +13,7 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
@@ -754,7 +754,7 @@ class NotificationServiceIT {
 
     @Test
     void a_customer_of_an_allocation_gets_each_mail_once_and_no_reminder_after_the_end() {
-        var event = new EventId(UuidCreator.getTimeOrderedEpoch());
+        var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
         var now = Instant.now();
         var end = Instant.parse("2099-12-04T09:00:00Z");
         USERS.send(registered("Jane", "en"));
@@ -804,8 +804,8 @@ class NotificationServiceIT {
 
     @Test
     void a_place_in_a_queue_is_not_announced_after_its_end() {
-        var event = new EventId(UuidCreator.getTimeOrderedEpoch());
-        var calledOff = new EventId(UuidCreator.getTimeOrderedEpoch());
+        var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
+        var calledOff = new SaleId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", "en"));
         QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE, null));
         QUEUES.send(new EventCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE, null));
@@ -824,7 +824,7 @@ class NotificationServiceIT {
 
     @Test
     void a_customer_gets_one_mail_when_joining_a_queue_and_one_when_it_closes() {
-        var event = new EventId(UuidCreator.getTimeOrderedEpoch());
+        var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
         var now = Instant.now();
         USERS.send(registered("Jane", "en"));
@@ -1084,7 +1084,7 @@ class NotificationServiceIT {
                             new OrderStockCommitted(order, 5, customer),
                             Topics.ORDER_QUEUES.name(),
                             new QueueClosed(
-                                    new EventId(customer.value()), customer, 1, "Noon", DUE, null),
+                                    new SaleId(customer.value()), customer, 1, "Noon", DUE, null),
                             Topics.PRODUCT_EVENTS.name(),
                             new StockDepleted(newProduct(), 1, "Barolo", DUE),
                             Topics.COUPON_EVENTS.name(),

@@ -8,7 +8,7 @@ import static org.springframework.http.HttpMethod.POST;
 import static org.springframework.http.HttpMethod.PUT;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.announcement.CorrectionTimer;
@@ -60,7 +60,7 @@ class TellingCustomersIT {
     private final ReminderTimer timer;
 
     /// Each test has a release, a wine and a group of its own.
-    private final EventId release = new EventId(UUID.randomUUID());
+    private final SaleId release = new SaleId(UUID.randomUUID());
 
     private final ProductId wine = new ProductId(UUID.randomUUID());
     private final UUID group = UUID.randomUUID();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
@@ -48,7 +48,7 @@ class BadRecordsIT {
 
     @Test
     void an_invalid_record_becomes_a_dead_letter_and_the_next_one_is_handled() {
-        var event = new EventId(anEvent());
+        var event = new SaleId(anEvent());
 
         records.assertDeadLettersOnEveryTopic(
                 Map.of(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -95,7 +95,7 @@ class AddedColumnsIT {
     }
 
     private void allotAndReturn(ProductId wine) {
-        var event = new EventId(UUID.randomUUID());
+        var event = new SaleId(UUID.randomUUID());
 
         assertThat(reply(new AllotStock(new CommandId(event + "/allot"), event, wine, 1, null)))
                 .isInstanceOf(StockAllotted.class);

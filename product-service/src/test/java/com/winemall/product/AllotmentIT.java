@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -71,7 +71,7 @@ class AllotmentIT {
     private final TestTopic<OrderReply> answers = TestTopic.open(Topics.ORDER_REPLIES);
     private final TestTopic<ProductEvent> news = TestTopic.open(Topics.PRODUCT_EVENTS);
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
-    private final EventId event = new EventId(UUID.randomUUID());
+    private final SaleId event = new SaleId(UUID.randomUUID());
 
     AllotmentIT(JdbcClient jdbc, StockCommandHandler handler, @LocalServerPort int port) {
         this.jdbc = jdbc;
@@ -170,7 +170,7 @@ class AllotmentIT {
         var wine = wines.add(3);
         handler.handle(List.of(earmark(event, wines.add(1), 1, 1)));
 
-        for (var other : List.of(event, new EventId(UUID.randomUUID()))) {
+        for (var other : List.of(event, new SaleId(UUID.randomUUID()))) {
             wines.receiveFor(other, wine, 7, "pallet")
                     .expectStatus()
                     .isEqualTo(409)
@@ -185,7 +185,7 @@ class AllotmentIT {
     @Test
     void the_rest_of_an_event_goes_to_the_other_sale_once_and_not_to_the_queue() {
         var wine = wines.add(10);
-        var transferTo = new EventId(UUID.randomUUID());
+        var transferTo = new SaleId(UUID.randomUUID());
         handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(transferTo, wine, 4, 1)));
         handler.handle(
                 List.of(
@@ -206,7 +206,7 @@ class AllotmentIT {
     @Test
     void the_rest_goes_on_sale_if_the_other_sale_has_ended() {
         var wine = wines.add(10);
-        var transferTo = new EventId(UUID.randomUUID());
+        var transferTo = new SaleId(UUID.randomUUID());
         handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(transferTo, wine, 4, 1)));
 
         handler.handle(
@@ -369,7 +369,7 @@ class AllotmentIT {
     @Test
     void concurrent_polls_sell_no_unit_twice_and_do_not_deadlock()
             throws InterruptedException, ExecutionException {
-        var other = new EventId(UUID.randomUUID());
+        var other = new SaleId(UUID.randomUUID());
         var wine = wines.add(40);
         var otherWine = wines.add(40);
         handler.handle(

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -107,7 +107,7 @@ class DeletionIT {
     @Test
     void a_wine_stays_until_its_event_has_returned_the_units() {
         var wine = wines.add(10);
-        var event = new EventId(UUID.randomUUID());
+        var event = new SaleId(UUID.randomUUID());
 
         answerTo(earmark(event, wine, 4, 1));
         assertRefused(wine, 409, "PRODUCT_IN_EVENT");

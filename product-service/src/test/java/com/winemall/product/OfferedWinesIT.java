@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -60,14 +60,14 @@ class OfferedWinesIT {
 
         assertThat(answerTo(reserve(new OrderId(UUID.randomUUID()), null, new OrderLine(wine, 1))))
                 .hasFieldOrPropertyWithValue("reason", CancelReason.PRODUCT_NOT_FOUND);
-        assertThat(answerTo(earmark(new EventId(UUID.randomUUID()), wine, 6, 1)))
+        assertThat(answerTo(earmark(new SaleId(UUID.randomUUID()), wine, 6, 1)))
                 .hasFieldOrPropertyWithValue("quantity", 6);
     }
 
     @Test
     void vintage_and_size_can_be_corrected_unless_the_wine_is_offered_or_ordered() {
         var wine = wines.add(Map.of("vintage", 2016));
-        var event = new EventId(UUID.randomUUID());
+        var event = new SaleId(UUID.randomUUID());
         var order = new OrderId(UUID.randomUUID());
         var bottle = new OrderLine(wine, 1);
 
@@ -106,7 +106,7 @@ class OfferedWinesIT {
     @Test
     void bottles_that_a_sale_has_written_off_are_stored_and_stay_gone() {
         var wine = wines.add(6);
-        var event = new EventId(UUID.randomUUID());
+        var event = new SaleId(UUID.randomUUID());
         var first = allot(event, wine, 6, null, 1);
         answerTo(first);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
@@ -244,7 +244,7 @@ class ProductFileIT {
 
         assertRefusedFor("vintage", "sku,vintage\r\n" + sku + ",2017\r\n");
         assertRefusedFor("name", "sku,name,producer\r\n" + sku + ",Morgon,Lapierre\r\n");
-        handler.handle(List.of(Asked.earmark(new EventId(UUID.randomUUID()), wine, 6, 1)));
+        handler.handle(List.of(Asked.earmark(new SaleId(UUID.randomUUID()), wine, 6, 1)));
         assertRefusedFor("packSize", "id,packSize\r\n" + wine + ",6\r\n");
 
         assertThat(wines.get(wine).get("title")).isEqualTo(before);

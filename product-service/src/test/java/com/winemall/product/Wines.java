@@ -1,6 +1,6 @@
 package com.winemall.product;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import java.awt.image.BufferedImage;
@@ -99,7 +99,7 @@ final class Wines {
     }
 
     RestTestClient.ResponseSpec receiveFor(
-            EventId event, ProductId wine, int quantity, String reference) {
+            SaleId event, ProductId wine, int quantity, String reference) {
         return receive(
                 wine,
                 Map.of("quantity", quantity, "reference", reference, "eventId", event.toString()));

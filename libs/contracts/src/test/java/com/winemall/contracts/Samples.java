@@ -103,7 +103,7 @@ final class Samples {
     static final CustomerId CUSTOMER = new CustomerId(id(2));
     static final ProductId MARGAUX = new ProductId(id(3));
     static final ProductId CHABLIS = new ProductId(id(4));
-    static final EventId EVENT = new EventId(id(5));
+    static final SaleId EVENT = new SaleId(id(5));
     static final CampaignId CAMPAIGN = new CampaignId(id(6));
     static final ReplenishmentId REPLENISHMENT = new ReplenishmentId(id(7));
     static final CouponCode COUPON = new CouponCode("K7QW-3MXP-9TRE");
@@ -546,7 +546,7 @@ final class Samples {
         add(
                 Topics.PRODUCT_COMMANDS,
                 "heir",
-                new ReturnAllotment(ALLOTMENT, EVENT, new EventId(id(15)), null));
+                new ReturnAllotment(ALLOTMENT, EVENT, new SaleId(id(15)), null));
         add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, EVENT, null, 2));
         add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, EVENT, 12, 2, "Dropped"));
         add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, EVENT, 12, 0, null));

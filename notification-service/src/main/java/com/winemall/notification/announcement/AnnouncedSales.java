@@ -1,7 +1,7 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailContent.Announcement.AnnouncedSale;
 import java.util.List;
@@ -25,7 +25,7 @@ class AnnouncedSales {
     }
 
     /// Records that mails with this content are leaving.
-    void follow(EventId sale, MailContent.Announcement content) {
+    void follow(SaleId sale, MailContent.Announcement content) {
         jdbc.sql(
                         """
                         insert into announced_sale (id, content, checked)
@@ -37,13 +37,13 @@ class AnnouncedSales {
                 .update();
     }
 
-    List<EventId> all() {
+    List<SaleId> all() {
         return jdbc.sql("select id from announced_sale")
-                .query((row, _) -> new EventId(row.getObject("id", UUID.class)))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
                 .list();
     }
 
-    Optional<Followed> lock(EventId sale) {
+    Optional<Followed> lock(SaleId sale) {
         return jdbc.sql(
                         "select content, moves, checked from announced_sale where id = :id for update")
                 .param("id", sale.value())
@@ -70,7 +70,7 @@ class AnnouncedSales {
                 .update();
     }
 
-    void forget(EventId sale) {
+    void forget(SaleId sale) {
         jdbc.sql("delete from announced_sale where id = :id").param("id", sale.value()).update();
     }
 

@@ -1,6 +1,6 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.Sale;
@@ -30,7 +30,7 @@ class Contents {
     /// @throws ProblemException if a service does not answer
     Optional<MailContent.Announcement> of(Draft draft) {
         if (draft.eventId() != null) {
-            return lookups.sale(new EventId(draft.eventId()))
+            return lookups.sale(new SaleId(draft.eventId()))
                     .filter(sale -> !sale.over())
                     .flatMap(sale ->
                             lookups.wine(sale.productId())

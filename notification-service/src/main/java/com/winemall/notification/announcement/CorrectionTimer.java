@@ -1,6 +1,6 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.notification.announcement.AnnouncedSales.Followed;
 import com.winemall.notification.announcement.AnnouncedSales.Told;
@@ -75,7 +75,7 @@ public class CorrectionTimer {
         }
     }
 
-    private void check(EventId id) {
+    private void check(SaleId id) {
         var correction = lookups.sale(id).filter(it -> !it.over()).flatMap(this::correction);
         transaction.executeWithoutResult(_ ->
                 announced

@@ -1,6 +1,6 @@
 package com.winemall.notification.lookup;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.instances.Instances;
@@ -49,7 +49,7 @@ public class Lookups {
     }
 
     /// Returns empty if there is no such sale, or it was deleted.
-    public Optional<Sale> sale(EventId id) {
+    public Optional<Sale> sale(SaleId id) {
         return find(settings.orders(), "/lookups/sales/" + id, Sale.class);
     }
 

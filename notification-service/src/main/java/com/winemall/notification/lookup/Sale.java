@@ -1,6 +1,6 @@
 package com.winemall.notification.lookup;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.tokens.Grade;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param over true if it has ended, was closed or was called off
 /// @param calledOff the merchant's message, if the sale was cancelled
 public record Sale(
-        EventId id,
+        SaleId id,
         boolean release,
         String name,
         ProductId productId,

@@ -3,7 +3,7 @@ package com.winemall.notification.mail;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -476,7 +476,7 @@ public sealed interface MailContent {
     /// @param requested true if the customer asked for this reminder, and false if the customer has
     ///   a restock notice for the wine
     record ReleaseReminder(
-            EventId releaseId,
+            SaleId releaseId,
             ShownWine wine,
             Instant opensAt,
             @Nullable Instant lotteryFrom,
@@ -521,7 +521,7 @@ public sealed interface MailContent {
         /// @param lotteryFrom when the first lottery begins to take entries; absent if that is only
         ///   a moment before the opening
         public record AnnouncedSale(
-                EventId id,
+                SaleId id,
                 boolean release,
                 Instant opensAt,
                 @Nullable Instant opensToAllAt,

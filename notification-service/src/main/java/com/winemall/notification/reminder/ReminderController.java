@@ -1,6 +1,6 @@
 package com.winemall.notification.reminder;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.Sale;
@@ -49,7 +49,7 @@ class ReminderController {
     @PutMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void request(@PathVariable UUID id, Caller caller) {
-        var releaseId = new EventId(id);
+        var releaseId = new SaleId(id);
         var now = clock.instant();
         if (reminders.request(releaseId, caller.id(), caller.grade(), now)) {
             return;
@@ -74,8 +74,8 @@ class ReminderController {
     @DeleteMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void cancel(@PathVariable UUID id, Caller caller) {
-        reminders.cancel(new EventId(id), caller.id());
+        reminders.cancel(new SaleId(id), caller.id());
     }
 
-    record RemindedRelease(EventId eventId) {}
+    record RemindedRelease(SaleId eventId) {}
 }

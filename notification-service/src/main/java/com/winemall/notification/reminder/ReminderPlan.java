@@ -1,7 +1,7 @@
 package com.winemall.notification.reminder;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.lookup.Wine;
 import com.winemall.notification.mail.Addressee;
@@ -110,7 +110,7 @@ record ReminderPlan(Sale release, Duration timeToSend, Instant now) {
                 new Mail.Schedule(now, opensAt.plus(GRACE)));
     }
 
-    static String causePrefix(EventId release) {
+    static String causePrefix(SaleId release) {
         return release + "/reminder/";
     }
 

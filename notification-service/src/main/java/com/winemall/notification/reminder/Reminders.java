@@ -5,7 +5,7 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.mail.MailId;
@@ -86,7 +86,7 @@ public class Reminders {
         return jdbc.sql("select id, name, product_id, last_opening from watched_release")
                 .query((row, _) ->
                         new Watched(
-                                new EventId(row.getObject("id", UUID.class)),
+                                new SaleId(row.getObject("id", UUID.class)),
                                 row.getString("name"),
                                 new ProductId(row.getObject("product_id", UUID.class)),
                                 instant(row, "last_opening")))
@@ -94,7 +94,7 @@ public class Reminders {
     }
 
     /// Deletes a release together with the requests for its reminder.
-    void forget(EventId release) {
+    void forget(SaleId release) {
         jdbc.sql("delete from watched_release where id = :id")
                 .param("id", release.value())
                 .update();
@@ -103,7 +103,7 @@ public class Reminders {
     /// Stores a customer's request. It replaces an earlier one.
     ///
     /// @return false if the release is not watched, or is known to have opened to all customers
-    boolean request(EventId release, CustomerId customer, Grade grade, Instant now) {
+    boolean request(SaleId release, CustomerId customer, Grade grade, Instant now) {
         return jdbc.sql(
                                 """
                                         insert into release_reminder (release_id, customer_id, since, grade, openings)
@@ -123,7 +123,7 @@ public class Reminders {
                 > 0;
     }
 
-    void cancel(EventId release, CustomerId customer) {
+    void cancel(SaleId release, CustomerId customer) {
         jdbc.sql(
                         "delete from release_reminder where release_id = :release and customer_id = :customer")
                 .param("release", release.value())
@@ -132,7 +132,7 @@ public class Reminders {
     }
 
     /// Returns the releases that a customer wants to be reminded of, the next one first.
-    List<EventId> requestedBy(CustomerId customer, Instant now) {
+    List<SaleId> requestedBy(CustomerId customer, Instant now) {
         return jdbc.sql(
                         """
                         select id
@@ -142,7 +142,7 @@ public class Reminders {
                         """)
                 .param("customer", customer.value())
                 .param("now", utc(now))
-                .query((row, _) -> new EventId(row.getObject("id", UUID.class)))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
                 .list();
     }
 
@@ -155,7 +155,7 @@ public class Reminders {
         }
     }
 
-    long countInterested(EventId release, ProductId product) {
+    long countInterested(SaleId release, ProductId product) {
         return jdbc.sql("select count(*) from " + INTERESTED)
                 .param("release", release.value())
                 .param("product", product.value())
@@ -163,7 +163,7 @@ public class Reminders {
                 .single();
     }
 
-    List<Interested> interested(EventId release, ProductId product) {
+    List<Interested> interested(SaleId release, ProductId product) {
         return jdbc.sql(
                         """
                         select customer_id, since, grade, coalesce(groups, '{}') as groups, requested,
@@ -192,7 +192,7 @@ public class Reminders {
                 seen == null ? null : Sale.openingAmong(seen, grade, groups, since).at());
     }
 
-    List<Written> written(EventId release) {
+    List<Written> written(SaleId release) {
         return jdbc.sql(
                         """
                         select id, customer_id, cause, created_at,
@@ -219,5 +219,5 @@ public class Reminders {
     }
 
     /// A release as it was last seen.
-    record Watched(EventId id, String name, ProductId productId, Instant lastOpening) {}
+    record Watched(SaleId id, String name, ProductId productId, Instant lastOpening) {}
 }

@@ -2,7 +2,7 @@ package com.winemall.notification.lookup;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.test.TestTokens;
@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Stands in for the lookups of order-service and product-service.
 public final class LookupServer {
 
-    public final Map<EventId, Sale> sales = new ConcurrentHashMap<>();
+    public final Map<SaleId, Sale> sales = new ConcurrentHashMap<>();
     public final Map<ProductId, Wine> wines = new ConcurrentHashMap<>();
     public volatile boolean isDown;
 
@@ -41,7 +41,7 @@ public final class LookupServer {
                                 sales.values().stream()
                                         .filter(sale -> sale.release() && !sale.over())
                                         .toList()));
-        server.createContext("/lookups/sales/", it -> answer(it, sales.get(new EventId(idIn(it)))));
+        server.createContext("/lookups/sales/", it -> answer(it, sales.get(new SaleId(idIn(it)))));
         server.createContext(
                 "/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));
         server.start();

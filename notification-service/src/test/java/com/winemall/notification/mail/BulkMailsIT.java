@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.mail.template.TestEmails;
@@ -29,7 +29,7 @@ class BulkMailsIT {
             new MailContent.Announcement(TEXT, TEXT, List.of(WINE), null, false);
     private static final MailContent REMINDER =
             new MailContent.ReleaseReminder(
-                    new EventId(UUID.randomUUID()),
+                    new SaleId(UUID.randomUUID()),
                     WINE,
                     SomeMails.DUE,
                     null,

@@ -3,7 +3,7 @@ package com.winemall.notification.reminder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.lookup.Sale;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ReminderPlanTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-    private static final EventId RELEASE = new EventId(new UUID(1, 1));
+    private static final SaleId RELEASE = new SaleId(new UUID(1, 1));
     private static final MailId MAIL = new MailId(new UUID(4, 1));
     private static final Wine WINE =
             new Wine(

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.repair;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -48,7 +48,7 @@ record Participants(Services services, String authorization) {
     /// Returns the last orders that have got units of a wine, the newest first.
     ///
     /// @param sale from which they got them; null for the shelf
-    List<OrderId> buyers(ProductId wine, @Nullable EventId sale) {
+    List<OrderId> buyers(ProductId wine, @Nullable SaleId sale) {
         var target =
                 "/repairs/products/" + wine + "/buyers" + (sale == null ? "" : "?eventId=" + sale);
         return Stream.of(services.get(PRODUCTS, target, authorization, UUID[].class))
@@ -128,7 +128,7 @@ record Participants(Services services, String authorization) {
     private record RestoreStock(
             OrderId orderId,
             CustomerId customerId,
-            @Nullable EventId eventId,
+            @Nullable SaleId eventId,
             List<ReducedLine> lines,
             List<OrderId> displaced) {}
 

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.Shortage;
@@ -104,7 +104,7 @@ class DeciderTest {
 
     @Test
     void an_order_of_a_sale_event_reserves_units_of_the_event() {
-        var event = new EventId(new UUID(0, 4));
+        var event = new SaleId(new UUID(0, 4));
 
         var decision = decider.start(anOrderOf(event), NOON);
 

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -50,7 +50,7 @@ final class SagaFixtures {
         return order(new CouponCode("SPRING"), WhenOutOfStock.RESERVE, null);
     }
 
-    static OrderPlaced anOrderOf(EventId event) {
+    static OrderPlaced anOrderOf(SaleId event) {
         return order(null, WhenOutOfStock.CANCEL, event);
     }
 
@@ -63,7 +63,7 @@ final class SagaFixtures {
                 order.lines(),
                 null,
                 order.whenOutOfStock(),
-                new EventId(new UUID(0, 9)),
+                new SaleId(new UUID(0, 9)),
                 order.reservationWindow(),
                 order.reservationWindow(),
                 order.waitUntil(),
@@ -112,7 +112,7 @@ final class SagaFixtures {
     }
 
     private static OrderPlaced order(
-            @Nullable CouponCode coupon, WhenOutOfStock whenOutOfStock, @Nullable EventId event) {
+            @Nullable CouponCode coupon, WhenOutOfStock whenOutOfStock, @Nullable SaleId event) {
         return new OrderPlaced(
                 new OrderId(new UUID(0, 1)),
                 1,

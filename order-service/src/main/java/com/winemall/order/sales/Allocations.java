@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.core.LogEntry;
@@ -14,16 +14,16 @@ public interface Allocations {
 
     /// Returns the allocations that have sent their offers and have the customer on their list, the
     /// newest first.
-    List<EventId> offeredTo(CustomerId customer);
+    List<SaleId> offeredTo(CustomerId customer);
 
     /// Returns the units in the orders of an allocation, including ended orders whose units are not
     /// back yet.
-    int unitsInOrders(EventId id);
+    int unitsInOrders(SaleId id);
 
     /// Lists the log of an allocation, the newest entry first.
-    List<LoggedAction> log(EventId id, long offset, int size);
+    List<LoggedAction> log(SaleId id, long offset, int size);
 
-    long countLog(EventId id);
+    long countLog(SaleId id);
 
     /// An entry of the log, with what has become of its order.
     ///

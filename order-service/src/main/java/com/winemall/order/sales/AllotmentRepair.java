@@ -1,6 +1,6 @@
 package com.winemall.order.sales;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.audit.Repair;
 import java.util.List;
@@ -20,10 +20,10 @@ class AllotmentRepair implements Repair {
 
     @Override
     public List<Plan> plans(Request request) {
-        return request.idUnder(RULE).map(EventId::new).map(this::plan).stream().toList();
+        return request.idUnder(RULE).map(SaleId::new).map(this::plan).stream().toList();
     }
 
-    private Plan plan(EventId sale) {
+    private Plan plan(SaleId sale) {
         var step =
                 Step.of(
                         "The sale's bottles are set aside again if they are still free. If the sale has ended, they go back to the stock.",

@@ -1,6 +1,6 @@
 package com.winemall.order.sales;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.Lotteries;
 import com.winemall.firstcome.PoolState;
 import com.winemall.firstcome.PoolTerms;
@@ -28,7 +28,7 @@ class FirstComePools implements ReleasePools {
     }
 
     @Override
-    public void prepare(EventId release) {
+    public void prepare(SaleId release) {
         lotteries.create(release.value());
     }
 
@@ -47,32 +47,32 @@ class FirstComePools implements ReleasePools {
     }
 
     @Override
-    public void grow(EventId release, int moreUnits) {
+    public void grow(SaleId release, int moreUnits) {
         pools.grow(release.value(), moreUnits);
     }
 
     @Override
-    public boolean shrink(EventId release, int fewerUnits) {
+    public boolean shrink(SaleId release, int fewerUnits) {
         return pools.shrink(release.value(), fewerUnits);
     }
 
     @Override
-    public int taken(EventId release) {
+    public int taken(SaleId release) {
         return Math.toIntExact(pools.taken(release.value()));
     }
 
     @Override
-    public boolean closeAt(EventId release, Instant end) {
+    public boolean closeAt(SaleId release, Instant end) {
         return pools.closeAt(release.value(), end);
     }
 
     @Override
-    public void close(EventId release) {
+    public void close(SaleId release) {
         pools.close(release.value());
     }
 
     @Override
-    public boolean isPaused(EventId release) {
+    public boolean isPaused(SaleId release) {
         return pools.find(release.value())
                 .filter(pool -> pool.state() == PoolState.PAUSED)
                 .isPresent();

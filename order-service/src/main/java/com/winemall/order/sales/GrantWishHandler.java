@@ -1,6 +1,6 @@
 package com.winemall.order.sales;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder;
@@ -50,7 +50,7 @@ public class GrantWishHandler {
     }
 
     /// @param orderId of the order to place
-    public Outcome handle(EventId eventId, UUID wishId, int quantity, OrderId orderId) {
+    public Outcome handle(SaleId eventId, UUID wishId, int quantity, OrderId orderId) {
         // The release is locked, so that its cancellation either sees the order or prevents it.
         return changes.change(eventId, locked -> grant(locked.current(), wishId, quantity, orderId))
                 .orElseGet(Outcome.NotFound::new);

@@ -1,6 +1,6 @@
 package com.winemall.order.sales;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.Pools;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedSale;
@@ -55,14 +55,14 @@ public class RunSaleHandler {
     /// commit.
     ///
     /// @return the sale after the answer, or after the timeout
-    public Sale awaitUnits(EventId id) {
+    public Sale awaitUnits(SaleId id) {
         return await(id, sale -> !sale.awaitsUnits(), STOCK_TIMEOUT);
     }
 
     /// Changes the plan of a sale.
     ///
     /// @param change makes the new plan from the locked sale; if it throws, nothing changes
-    public Optional<Outcome> replan(EventId id, Function<Sale, SalePlan> change) {
+    public Optional<Outcome> replan(SaleId id, Function<Sale, SalePlan> change) {
         return command(id, "sale changed", replanning(change))
                 .map(outcome ->
                         outcome instanceof Outcome.Done(var sale)
@@ -98,7 +98,7 @@ public class RunSaleHandler {
     }
 
     /// Opens a sale before its planned start, and waits until it is open.
-    public Optional<Outcome> open(EventId id) {
+    public Optional<Outcome> open(SaleId id) {
         return command(id, "sale opened by an operator", LockedSale::open)
                 .map(outcome ->
                         outcome instanceof Outcome.Done
@@ -129,7 +129,7 @@ public class RunSaleHandler {
                 : new Outcome.NotEnoughStock(available);
     }
 
-    public Optional<Outcome> close(EventId id) {
+    public Optional<Outcome> close(SaleId id) {
         return command(
                 id,
                 "sale closed by an operator",
@@ -143,7 +143,7 @@ public class RunSaleHandler {
     /// afterwards.
     ///
     /// @param message the merchant's words to the customers
-    public Optional<Outcome> cancel(EventId id, String message) {
+    public Optional<Outcome> cancel(SaleId id, String message) {
         return command(
                 id,
                 "sale cancelled",
@@ -154,30 +154,30 @@ public class RunSaleHandler {
     }
 
     /// Does not wait for product-service, whose stock follows within moments.
-    public Optional<Outcome> writeOff(EventId id, int units, String reason) {
+    public Optional<Outcome> writeOff(SaleId id, int units, String reason) {
         return command(id, "units of a sale written off", locked -> locked.writeOff(units, reason));
     }
 
-    public Optional<Outcome> delete(EventId id, String staff) {
+    public Optional<Outcome> delete(SaleId id, String staff) {
         return command(id, "sale deleted", locked -> locked.delete(staff));
     }
 
-    public Optional<Outcome> choose(EventId id, Leftover leftover) {
+    public Optional<Outcome> choose(SaleId id, Leftover leftover) {
         return command(id, "leftover chosen", locked -> locked.choose(leftover));
     }
 
     /// Stops admitting customers to a release. Its entries and its queue stay as they are.
-    public Optional<Outcome> pause(EventId release) {
+    public Optional<Outcome> pause(SaleId release) {
         return whileOpen(release, "release paused", pool -> pools.pause(pool, BY_OPERATOR));
     }
 
-    public Optional<Outcome> resume(EventId release) {
+    public Optional<Outcome> resume(SaleId release) {
         return whileOpen(release, "release resumed", pools::resume);
     }
 
     /// The pool is changed outside a transaction, so that Redis has changed when this returns. If
     /// the release ends meanwhile, its pool stays closed.
-    private Optional<Outcome> whileOpen(EventId id, String fact, Consumer<UUID> command) {
+    private Optional<Outcome> whileOpen(SaleId id, String fact, Consumer<UUID> command) {
         return changes.change(id, LockedSale::current)
                 .filter(Sale::isRelease)
                 .map(release -> {
@@ -195,7 +195,7 @@ public class RunSaleHandler {
 
     /// @param fact is logged unless the rule refuses
     private Optional<Outcome> command(
-            EventId id, String fact, Function<LockedSale, Optional<Refusal>> rule) {
+            SaleId id, String fact, Function<LockedSale, Optional<Refusal>> rule) {
         Optional<Outcome> outcome =
                 changes.change(
                         id,
@@ -211,7 +211,7 @@ public class RunSaleHandler {
         return outcome;
     }
 
-    private Sale await(EventId id, Predicate<Sale> wanted, Duration timeout) {
+    private Sale await(SaleId id, Predicate<Sale> wanted, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var sale = sales.find(id).orElseThrow();
         while (!wanted.test(sale)

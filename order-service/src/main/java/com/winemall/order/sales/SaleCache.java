@@ -2,7 +2,7 @@ package com.winemall.order.sales;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.notifications.NotificationListener;
@@ -24,7 +24,7 @@ public class SaleCache implements NotificationListener {
 
     private final Sales sales;
     private final PostgresNotifications notifications;
-    private final Cache<EventId, Optional<Sale>> known =
+    private final Cache<SaleId, Optional<Sale>> known =
             Caffeine.newBuilder().maximumSize(SALES_MAX).expireAfterWrite(REMEMBERED).build();
 
     SaleCache(Sales sales, PostgresNotifications notifications) {
@@ -33,17 +33,17 @@ public class SaleCache implements NotificationListener {
     }
 
     /// Returns empty if there is no such sale, or it was deleted.
-    public Optional<Sale> find(EventId id) {
+    public Optional<Sale> find(SaleId id) {
         return known.get(id, _ -> sales.find(id).filter(sale -> sale.deletedAt() == null));
     }
 
     /// Returns empty if there is no such sale, or it was deleted, or it is an allocation.
-    public Optional<Sale> findRelease(EventId id) {
+    public Optional<Sale> findRelease(SaleId id) {
         return find(id).filter(Sale::isRelease);
     }
 
     /// Notifies all instances that a sale has changed, when the current transaction commits.
-    void announce(EventId changed) {
+    void announce(SaleId changed) {
         notifications.send(CHANNEL, List.of(changed.toString()));
         AfterCommit.run(() -> known.invalidate(changed));
     }
@@ -55,7 +55,7 @@ public class SaleCache implements NotificationListener {
 
     @Override
     public void received(String notice) {
-        known.invalidate(new EventId(UUID.fromString(notice)));
+        known.invalidate(new SaleId(UUID.fromString(notice)));
     }
 
     @Override

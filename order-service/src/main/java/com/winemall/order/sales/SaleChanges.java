@@ -2,7 +2,7 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.QueueEvent;
@@ -92,7 +92,7 @@ public class SaleChanges implements DueRows {
     /// Stores a new sale, and asks product-service for its units.
     @Transactional
     public Sale schedule(SaleKind kind, SalePlan plan, Leftover leftover) {
-        var planned = Sale.planned(new EventId(ids.next()), kind, plan, leftover, clock.instant());
+        var planned = Sale.planned(new SaleId(ids.next()), kind, plan, leftover, clock.instant());
         log.atInfo()
                 .addKeyValue("eventId", planned.id())
                 .addKeyValue("kind", kind)
@@ -105,7 +105,7 @@ public class SaleChanges implements DueRows {
 
     /// @return empty if there is no such sale, or it was deleted
     @Transactional
-    public <R> Optional<R> change(EventId id, Function<LockedSale, R> rule) {
+    public <R> Optional<R> change(SaleId id, Function<LockedSale, R> rule) {
         return sales.lock(Set.of(id)).stream()
                 .filter(it -> it.deletedAt() == null)
                 .findAny()
@@ -115,7 +115,7 @@ public class SaleChanges implements DueRows {
     /// @return empty if there is no such sale, or it was deleted
     @Transactional
     public <R> Optional<R> changeShare(
-            EventId id, CustomerId customer, Function<LockedShare, R> rule) {
+            SaleId id, CustomerId customer, Function<LockedShare, R> rule) {
         return sales.lockShare(id, customer)
                 .filter(it -> it.deletedAt() == null)
                 .map(sale -> {
@@ -176,18 +176,18 @@ public class SaleChanges implements DueRows {
 
     /// This also works for a sale that was deleted.
     @Transactional
-    public void repeatRequest(EventId id) {
+    public void repeatRequest(SaleId id) {
         apply(lock(id), LockedSale::repeatRequest);
     }
 
     /// Locks a release before its pool is locked to be settled.
     @Transactional
-    public void beforeSettling(EventId release) {
+    public void beforeSettling(SaleId release) {
         lock(release);
     }
 
     @Transactional
-    public void admissionsStored(EventId release) {
+    public void admissionsStored(SaleId release) {
         apply(lock(release), LockedSale::admissionsStored);
     }
 
@@ -210,7 +210,7 @@ public class SaleChanges implements DueRows {
         return due.size();
     }
 
-    private Sale lock(EventId id) {
+    private Sale lock(SaleId id) {
         return sales.lock(Set.of(id)).stream()
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException("no sale " + id));

@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleKind;
@@ -21,25 +21,25 @@ public interface Sales {
 
     /// Stores the changed shares and wishes of a sale, and the new entries of its log. The orders
     /// that they name must be stored already.
-    void store(EventId id, SaleEffects effects);
+    void store(SaleId id, SaleEffects effects);
 
     /// Locks sales in the order of their ids. Unknown ids are left out.
-    List<Sale> lock(Set<EventId> ids);
+    List<Sale> lock(Set<SaleId> ids);
 
     /// Locks sales that are due, skipping those that another transaction has locked.
     List<Sale> lockDue(Instant now, int max);
 
     /// Locks one customer's share, and keeps its sale from changing. Other shares can be locked at
     /// the same time.
-    Optional<Sale> lockShare(EventId id, CustomerId customer);
+    Optional<Sale> lockShare(SaleId id, CustomerId customer);
 
     /// Also finds a sale that was deleted.
-    Optional<Sale> find(EventId id);
+    Optional<Sale> find(SaleId id);
 
-    SaleRecords recordsOf(EventId id);
+    SaleRecords recordsOf(SaleId id);
 
     /// Returns open allocations whose ends were not moved for all closed days up to this time.
-    List<EventId> withOffersCountingBefore(Instant time, int max);
+    List<SaleId> withOffersCountingBefore(Instant time, int max);
 
     /// Returns the releases whose admissions are not all stored.
     List<Sale> withOpenPools();

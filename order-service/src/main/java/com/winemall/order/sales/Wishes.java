@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.Wish;
 import java.util.Collection;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public interface Wishes {
 
     /// Returns whether the customer has an order of the release that has not ended.
-    boolean canWish(EventId release, CustomerId customer);
+    boolean canWish(SaleId release, CustomerId customer);
 
     /// Stores a wish. A second wish changes the quantity of the first one, which keeps its place.
     ///
@@ -22,20 +22,20 @@ public interface Wishes {
     boolean put(Wish wish);
 
     /// Removes a wish unless it was granted.
-    void remove(EventId release, CustomerId customer);
+    void remove(SaleId release, CustomerId customer);
 
-    Optional<Wish> find(EventId release, CustomerId customer);
+    Optional<Wish> find(SaleId release, CustomerId customer);
 
     /// Lists the open wishes and then the granted ones, each in the order in which they were made.
     /// The wishes of former customers are left out.
     ///
     /// @param after the id of the wish before the first one; null for the start
-    List<Wish> page(EventId release, @Nullable UUID after, long offset, int size);
+    List<Wish> page(SaleId release, @Nullable UUID after, long offset, int size);
 
-    long count(EventId release);
+    long count(SaleId release);
 
     /// Locks a wish. Returns empty if there is no such wish, or it belongs to a former customer.
-    Optional<Wish> lock(EventId release, UUID id);
+    Optional<Wish> lock(SaleId release, UUID id);
 
     /// Stores wishes that were decided, whether or not they got units. The release does not
     /// consider them again, so if the order for a wish is refused, only staff can grant that wish

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.Topics;
@@ -67,7 +67,7 @@ class AllocationIT {
     private final Member park;
 
     /// The one that was planned last.
-    private EventId id;
+    private SaleId id;
 
     AllocationIT(@LocalServerPort int port, KnownMembers members, JdbcClient jdbc) {
         this.members = members;
@@ -638,7 +638,7 @@ class AllocationIT {
                         .formatted(merchant.wine, quantity, PRICE, start, end, more);
         var answer = admin.post("/api/events", body);
         if (answer.status() == 201) {
-            id = new EventId(UUID.fromString(answer.text("id")));
+            id = new SaleId(UUID.fromString(answer.text("id")));
             await().until(() -> !status().equals("ALLOTTING"));
             return merchant.view(id);
         }

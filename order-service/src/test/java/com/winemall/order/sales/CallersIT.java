@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
@@ -164,11 +164,11 @@ class CallersIT {
                 .doesNotContain(allocation.toString());
     }
 
-    private Answer enter(EventId release, Member customer) {
+    private Answer enter(SaleId release, Member customer) {
         return shop.as(customer.id()).post("/api/events/" + release + "/entries", "{}");
     }
 
-    private JsonNode part(Member customer, EventId event) {
+    private JsonNode part(Member customer, SaleId event) {
         return support.get(of(customer, "/events"))
                 .body()
                 .valueStream()
@@ -177,7 +177,7 @@ class CallersIT {
                 .orElseThrow();
     }
 
-    private String attempt(Member customer, EventId release) {
+    private String attempt(Member customer, SaleId release) {
         var attempts = part(customer, release).path("attempts");
         assertThat(attempts).hasSize(1);
         return attempts.get(0).path("result").asString()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.order.Answer;
@@ -266,7 +266,7 @@ class ChangeReleaseIT {
         var path = "/api/events/" + event;
 
         assertThat(Client.customer(port).patch(path, "{}").code()).isEqualTo("FORBIDDEN");
-        assertThat(merchant.change(new EventId(UUID.randomUUID()), "{}").code())
+        assertThat(merchant.change(new SaleId(UUID.randomUUID()), "{}").code())
                 .isEqualTo("EVENT_NOT_FOUND");
     }
 
@@ -329,11 +329,11 @@ class ChangeReleaseIT {
         return Client.newPerson(port, TestTokens::vip);
     }
 
-    private Answer enter(EventId event) {
+    private Answer enter(SaleId event) {
         return enter(event, Client.customer(port));
     }
 
-    private static Answer enter(EventId event, Client customer) {
+    private static Answer enter(SaleId event, Client customer) {
         return customer.post("/api/events/" + event + "/entries", "{}");
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.order.sales;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class LogVerifier {
     /// Compiles the program once: started from its source, each run would take seconds.
     ///
     /// @param keys as the service publishes them
-    LogVerifier(Path directory, EventId event, String keys) throws IOException {
+    LogVerifier(Path directory, SaleId event, String keys) throws IOException {
         this.directory = directory;
         this.event = event.toString();
         this.keys = Files.writeString(directory.resolve("keys.json"), keys);

@@ -3,7 +3,7 @@ package com.winemall.order.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
@@ -21,7 +21,7 @@ final class Merchant implements AutoCloseable {
 
     private final Client admin;
     private final JdbcClient jdbc;
-    private final List<EventId> planned = new ArrayList<>();
+    private final List<SaleId> planned = new ArrayList<>();
 
     Merchant(Client admin, JdbcClient jdbc) {
         this.admin = admin;
@@ -29,55 +29,55 @@ final class Merchant implements AutoCloseable {
         warehouse.has(wine, 1_000);
     }
 
-    EventId created(SalePlanJson plan) {
+    SaleId created(SalePlanJson plan) {
         var answer = admin.post("/api/events", plan.or(wine).json()).expect(201);
         assertThat(answer.text("status")).isEqualTo("SCHEDULED");
-        var event = new EventId(UUID.fromString(answer.text("id")));
+        var event = new SaleId(UUID.fromString(answer.text("id")));
         planned.add(event);
         return event;
     }
 
-    EventId opened(SalePlanJson plan) {
+    SaleId opened(SalePlanJson plan) {
         var event = created(plan);
         assertThat(command(event, "open").expect(200).text("status")).isEqualTo("OPEN");
         return event;
     }
 
     /// @param what such as `open` or `pause`
-    Answer command(EventId event, String what) {
+    Answer command(SaleId event, String what) {
         return admin.post("/api/events/" + event + "/" + what);
     }
 
-    Answer change(EventId event, String body) {
+    Answer change(SaleId event, String body) {
         return admin.patch("/api/events/" + event, body);
     }
 
-    Answer endAt(EventId event, Instant end) {
+    Answer endAt(SaleId event, Instant end) {
         return change(event, "{\"endsAt\":\"%s\"}".formatted(end));
     }
 
-    Answer delete(EventId event) {
+    Answer delete(SaleId event) {
         return admin.delete("/api/events/" + event);
     }
 
     /// As any visitor reads it.
-    Answer view(EventId event) {
+    Answer view(SaleId event) {
         return admin.withToken(null).get("/api/events/" + event);
     }
 
-    void awaitStatus(EventId event, String status) {
+    void awaitStatus(SaleId event, String status) {
         await().untilAsserted(() -> assertThat(view(event).text("status")).isEqualTo(status));
     }
 
     /// @return its [SaleStatus], which tells more than the status in answers
-    String storedStatus(EventId event) {
+    String storedStatus(SaleId event) {
         return jdbc.sql("select status from sale where id = ?")
                 .param(event.value())
                 .query(String.class)
                 .single();
     }
 
-    void awaitStored(EventId event, String status) {
+    void awaitStored(SaleId event, String status) {
         await().untilAsserted(() -> assertThat(storedStatus(event)).isEqualTo(status));
     }
 

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -326,7 +326,7 @@ class ReleaseSaleIT {
         for (var guest : List.of(second, admitted, newGuest())) {
             leave(event, guest).assertProblem(404, "NOT_IN_QUEUE");
         }
-        assertThat(leave(new EventId(UUID.randomUUID()), second).code())
+        assertThat(leave(new SaleId(UUID.randomUUID()), second).code())
                 .isEqualTo("EVENT_NOT_FOUND");
         assertThat(enter(event, second).number("position")).isEqualTo(2);
         assertUnits(event, 1, 0, 1, 0, 0);
@@ -458,7 +458,7 @@ class ReleaseSaleIT {
     @Test
     void a_batch_of_entries_gets_the_answers_of_single_ones_or_is_told_to_come_alone() {
         var event = merchant.opened(plan().quantity(1));
-        var unknown = new EventId(UUID.randomUUID());
+        var unknown = new SaleId(UUID.randomUUID());
         var first = newGuest();
 
         var replies =
@@ -579,7 +579,7 @@ class ReleaseSaleIT {
                 .at("/replies");
     }
 
-    private static Map<String, Object> batched(EventId event, String token) {
+    private static Map<String, Object> batched(SaleId event, String token) {
         return Map.of("poolId", event.toString(), "token", token);
     }
 
@@ -621,7 +621,7 @@ class ReleaseSaleIT {
 
         var answer = admin.post("/api/events", plan().product(wine).quantity(10).json());
 
-        var event = new EventId(UUID.fromString(answer.text("id")));
+        var event = new SaleId(UUID.fromString(answer.text("id")));
         assertThat(answer.number("missing")).isEqualTo(6);
         assertThat(answer.text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
         warehouse.receives(event, 6);
@@ -1186,7 +1186,7 @@ class ReleaseSaleIT {
 
     @Test
     void entering_an_unknown_event_answers_404() {
-        var nowhere = new EventId(UUID.randomUUID());
+        var nowhere = new SaleId(UUID.randomUUID());
 
         assertThat(enter(nowhere, newGuest()).code()).isEqualTo("EVENT_NOT_FOUND");
         assertThat(me(nowhere, newGuest()).code()).isEqualTo("EVENT_NOT_FOUND");
@@ -1355,7 +1355,7 @@ class ReleaseSaleIT {
     }
 
     /// Each guest enters so many times, in any order.
-    private List<Answer> rush(List<Client> crowd, EventId event, int each) {
+    private List<Answer> rush(List<Client> crowd, SaleId event, int each) {
         // Concurrent requests that a machine with few cores can handle.
         var places = new Semaphore(400);
         List<Client> arrivals = new ArrayList<>();
@@ -1379,17 +1379,17 @@ class ReleaseSaleIT {
         return shop.newCustomer();
     }
 
-    private static Answer enter(EventId event, Client guest) {
+    private static Answer enter(SaleId event, Client guest) {
         return enter(event, guest, 1);
     }
 
-    private static Answer enter(EventId event, Client guest, int quantity) {
+    private static Answer enter(SaleId event, Client guest, int quantity) {
         return guest.post("/api/events/" + event + "/entries", "{\"quantity\":" + quantity + "}");
     }
 
     /// Repeats the request after a 503: on a busy machine an admission may take a while to be
     /// written, and until then the same customer's next request has no answer.
-    private Answer enterUntilAnswered(EventId event, Client guest) {
+    private Answer enterUntilAnswered(SaleId event, Client guest) {
         return await().pollInSameThread()
                 .until(() -> enter(event, guest), answer -> answer.status() != 503);
     }
@@ -1403,33 +1403,33 @@ class ReleaseSaleIT {
         return page;
     }
 
-    private Answer leave(EventId event, Client guest) {
+    private Answer leave(SaleId event, Client guest) {
         return guest.delete("/api/events/" + event + "/entries/me");
     }
 
-    private Answer me(EventId event, Client guest) {
+    private Answer me(SaleId event, Client guest) {
         return guest.get("/api/events/" + event + "/entries/me");
     }
 
-    private void awaitAdmission(EventId event, Client guest) {
+    private void awaitAdmission(SaleId event, Client guest) {
         await().untilAsserted(
                         () -> assertThat(me(event, guest).text("outcome")).isEqualTo("ADMITTED"));
     }
 
-    private Answer wish(EventId event, Client guest, int quantity) {
+    private Answer wish(SaleId event, Client guest, int quantity) {
         var path = "/api/events/" + event + "/wishes/me";
         return guest.put(path, "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer withdraw(EventId event, Client guest) {
+    private Answer withdraw(SaleId event, Client guest) {
         return guest.delete("/api/events/" + event + "/wishes/me");
     }
 
-    private Answer wishes(EventId event) {
+    private Answer wishes(SaleId event) {
         return admin.get("/api/events/" + event + "/wishes");
     }
 
-    private Answer grant(EventId event, String wish, int quantity) {
+    private Answer grant(SaleId event, String wish, int quantity) {
         var path = "/api/events/" + event + "/wishes/" + wish + "/grant";
         return admin.post(path, "{\"quantity\":" + quantity + "}");
     }
@@ -1452,12 +1452,12 @@ class ReleaseSaleIT {
                                 && !it.orderId().equals(refused));
     }
 
-    private long statistic(EventId event, String name) {
+    private long statistic(SaleId event, String name) {
         return visitor.get("/api/events/" + event + "/statistics").number(name);
     }
 
     private void assertUnits(
-            EventId event, long quantity, long free, long held, long sold, long withdrawn) {
+            SaleId event, long quantity, long free, long held, long sold, long withdrawn) {
         var audit =
                 await().until(
                                 () -> admin.get("/api/events/" + event + "/audit"),
@@ -1490,17 +1490,17 @@ class ReleaseSaleIT {
     }
 
     /// The messages without duplicates: the event may have been published more than once.
-    private List<OrderPlaced> placedOf(EventId event) {
+    private List<OrderPlaced> placedOf(SaleId event) {
         return saga.received(OrderPlaced.class, it -> event.equals(it.eventId())).stream()
                 .distinct()
                 .toList();
     }
 
-    private List<OrderPlaced> awaitPlaced(int count, EventId event) {
+    private List<OrderPlaced> awaitPlaced(int count, SaleId event) {
         return await().until(() -> placedOf(event), placed -> placed.size() >= count);
     }
 
-    private boolean hasPool(EventId event) {
+    private boolean hasPool(SaleId event) {
         return jdbc.sql("select exists (select from pool where pool_id = :id)")
                 .param("id", event.value())
                 .query(Boolean.class)
@@ -1508,7 +1508,7 @@ class ReleaseSaleIT {
     }
 
     /// By the clock of Redis.
-    private Instant firstArrival(EventId event) {
+    private Instant firstArrival(SaleId event) {
         return jdbc.sql("select min(arrived_at) from place where pool_id = :id")
                 .param("id", event.value())
                 .query(OffsetDateTime.class)

@@ -4,7 +4,7 @@ import static com.winemall.order.sales.SalePlanJson.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.order.Answer;
@@ -211,7 +211,7 @@ class SafeguardsIT {
         await().until(() -> isHeld(first) && isHeld(second));
     }
 
-    private OrderId buy(EventId event, String mailbox, String phone, String street, String card) {
+    private OrderId buy(SaleId event, String mailbox, String phone, String street, String card) {
         var customer = Client.newPerson(port, id -> TestTokens.withMailbox(id, mailbox));
         var order =
                 acceptedOf(
@@ -242,7 +242,7 @@ class SafeguardsIT {
         return shop.admin.get(order).body().path("hold").asString("").equals("REVIEW");
     }
 
-    private static Answer enter(EventId event, Client customer) {
+    private static Answer enter(SaleId event, Client customer) {
         return customer.post("/api/events/" + event + "/entries");
     }
 }

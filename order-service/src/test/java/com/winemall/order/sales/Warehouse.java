@@ -1,6 +1,6 @@
 package com.winemall.order.sales;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.AllotmentCommand;
@@ -55,13 +55,13 @@ final class Warehouse implements AutoCloseable {
     }
 
     /// Units arrive, and the planned event is told.
-    void receives(EventId event, int units) {
+    void receives(SaleId event, int units) {
         var asked = earmarks(event).getLast();
         stock.merge(asked.productId(), units, Integer::sum);
         answer(asked);
     }
 
-    List<EarmarkStock> earmarks(EventId event) {
+    List<EarmarkStock> earmarks(SaleId event) {
         return heard(EarmarkStock.class, event).distinct().toList();
     }
 
@@ -76,7 +76,7 @@ final class Warehouse implements AutoCloseable {
         unitsOfTarget = inAll;
     }
 
-    EventId transferOf(EventId event) {
+    SaleId transferOf(SaleId event) {
         return heard(ReturnAllotment.class, event).findAny().orElseThrow().heir();
     }
 
@@ -85,19 +85,19 @@ final class Warehouse implements AutoCloseable {
         silent = now;
     }
 
-    List<AllotStock> allotments(EventId event) {
+    List<AllotStock> allotments(SaleId event) {
         return heard(AllotStock.class, event).toList();
     }
 
-    List<ReduceAllotment> reductions(EventId event) {
+    List<ReduceAllotment> reductions(SaleId event) {
         return heard(ReduceAllotment.class, event).distinct().toList();
     }
 
-    boolean isReturned(EventId event) {
+    boolean isReturned(SaleId event) {
         return heard(ReturnAllotment.class, event).findAny().isPresent();
     }
 
-    private <C extends AllotmentCommand> Stream<C> heard(Class<C> type, EventId event) {
+    private <C extends AllotmentCommand> Stream<C> heard(Class<C> type, SaleId event) {
         return heard.stream()
                 .filter(type::isInstance)
                 .map(type::cast)

@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// request may be followed by another.
 ///
 /// @param commandId the `AllotStock` it answers, or the `ReturnAllotment` if that came first
-public record Allotment(EventId eventId, CommandId commandId, State state) {
+public record Allotment(SaleId eventId, CommandId commandId, State state) {
 
     Allotment to(State next) {
         return new Allotment(eventId, commandId, next);

@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Allotments {
 
     private final Map<Key, Allotment> byCommand = new HashMap<>();
-    private final Map<EventId, Allotment> byEvent = new HashMap<>();
+    private final Map<SaleId, Allotment> byEvent = new HashMap<>();
     private final Map<Key, Allotment> changed = new LinkedHashMap<>();
 
     Allotments(Collection<Allotment> known) {
@@ -53,7 +53,7 @@ final class Allotments {
     }
 
     /// Takes units that no order has out of an open allotment.
-    void shrink(EventId eventId, int givenBack, int writtenOff) {
+    void shrink(SaleId eventId, int givenBack, int writtenOff) {
         var allotment = Objects.requireNonNull(byEvent.get(eventId));
         var open = Objects.requireNonNull(open(eventId));
         put(
@@ -64,7 +64,7 @@ final class Allotments {
     }
 
     /// Whether the sale has opened or ended.
-    boolean has(EventId eventId) {
+    boolean has(SaleId eventId) {
         return byEvent.containsKey(eventId);
     }
 
@@ -100,14 +100,14 @@ final class Allotments {
     }
 
     /// Returns the sale's allotment if it is open, or else null.
-    State.@Nullable Open open(EventId eventId) {
+    State.@Nullable Open open(SaleId eventId) {
         var allotment = byEvent.get(eventId);
         return allotment != null && allotment.state() instanceof State.Open open ? open : null;
     }
 
     /// Units of this product that an order of the sale can have; 0 if the sale is unknown, has
     /// ended or sells another product.
-    int left(EventId eventId, ProductId productId) {
+    int left(SaleId eventId, ProductId productId) {
         var open = open(eventId);
         return open != null && open.units().productId().equals(productId) ? open.rest() : 0;
     }
@@ -115,16 +115,16 @@ final class Allotments {
     /// Moves units from an open sale to one of its orders.
     ///
     /// @return the price of one unit in minor units
-    long draw(EventId eventId, int quantity) {
+    long draw(SaleId eventId, int quantity) {
         return change(eventId, -quantity).units().price();
     }
 
     /// Moves units from an order back to its open sale.
-    void takeBack(EventId eventId, int quantity) {
+    void takeBack(SaleId eventId, int quantity) {
         change(eventId, quantity);
     }
 
-    private State.Open change(EventId eventId, int by) {
+    private State.Open change(SaleId eventId, int by) {
         var allotment = byEvent.get(eventId);
         var open = open(eventId);
         if (allotment == null || open == null) {
@@ -152,7 +152,7 @@ final class Allotments {
         return changed.values();
     }
 
-    private record Key(EventId eventId, CommandId commandId) {
+    private record Key(SaleId eventId, CommandId commandId) {
 
         static Key of(Allotment allotment) {
             return new Key(allotment.eventId(), allotment.commandId());

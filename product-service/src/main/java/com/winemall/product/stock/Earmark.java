@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 
@@ -14,7 +14,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 /// @param behind a sequence in the product's queue. Orders up to it came before the sale, and get
 ///   units first
 public record Earmark(
-        EventId eventId,
+        SaleId eventId,
         ProductId productId,
         CommandId commandId,
         int version,

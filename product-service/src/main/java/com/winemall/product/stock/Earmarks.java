@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// orders in the product's queue: first come, first served.
 final class Earmarks {
 
-    private final Map<EventId, Earmark> all = new HashMap<>();
-    private final Set<EventId> changed = new LinkedHashSet<>();
-    private final Set<EventId> grown = new LinkedHashSet<>();
+    private final Map<SaleId, Earmark> all = new HashMap<>();
+    private final Set<SaleId> changed = new LinkedHashSet<>();
+    private final Set<SaleId> grown = new LinkedHashSet<>();
 
     Earmarks(Collection<Earmark> known) {
         known.forEach(earmark -> all.put(earmark.eventId(), earmark));
     }
 
-    @Nullable Earmark of(EventId eventId) {
+    @Nullable Earmark of(SaleId eventId) {
         return all.get(eventId);
     }
 
@@ -32,7 +32,7 @@ final class Earmarks {
         changed.add(earmark.eventId());
     }
 
-    void remove(EventId eventId) {
+    void remove(SaleId eventId) {
         all.remove(eventId);
         changed.add(eventId);
     }
@@ -67,7 +67,7 @@ final class Earmarks {
         return changed.stream().filter(all::containsKey).map(all::get).toList();
     }
 
-    List<EventId> removed() {
+    List<SaleId> removed() {
         return changed.stream().filter(eventId -> !all.containsKey(eventId)).toList();
     }
 

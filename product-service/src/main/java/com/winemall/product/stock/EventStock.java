@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
@@ -141,7 +141,7 @@ final class EventStock {
 
     /// Raises the units that an open allotment has given up to these totals, as far as no order has
     /// them. Units are written off before the queue is served, so that no order gets them.
-    private void shrink(EventId eventId, int givenBack, int writtenOff, @Nullable String reason) {
+    private void shrink(SaleId eventId, int givenBack, int writtenOff, @Nullable String reason) {
         var open = allotments.open(eventId);
         if (open == null) {
             return;
@@ -185,7 +185,7 @@ final class EventStock {
     /// Transfers the rest of an allotment to another sale, or releases it if no sale can take it.
     /// The other sale gets the units ahead of the queue, so that they are never on the shelf in
     /// between.
-    private void passOn(ProductId productId, int units, @Nullable EventId transferTo) {
+    private void passOn(ProductId productId, int units, @Nullable SaleId transferTo) {
         if (transferTo == null || units == 0 || !sells(transferTo, productId)) {
             release(productId, units);
             return;
@@ -195,7 +195,7 @@ final class EventStock {
         keep(transferTo, stock, units);
     }
 
-    private int unitsOf(EventId eventId) {
+    private int unitsOf(SaleId eventId) {
         var open = allotments.open(eventId);
         var earmark = earmarks.of(eventId);
         return (open == null ? 0 : open.units().granted())
@@ -203,7 +203,7 @@ final class EventStock {
     }
 
     /// Sets free units aside for a planned or open sale, ahead of the queue and of other sales.
-    void keep(EventId eventId, Stock stock, int units) {
+    void keep(SaleId eventId, Stock stock, int units) {
         var earmark = earmarks.of(eventId);
         stock.holdForQueue(units);
         earmarks.add(
@@ -221,7 +221,7 @@ final class EventStock {
     }
 
     /// Whether the sale is planned or open, and sells this product.
-    boolean sells(EventId eventId, ProductId productId) {
+    boolean sells(SaleId eventId, ProductId productId) {
         var earmark = earmarks.of(eventId);
         var open = allotments.open(eventId);
         return open == null
@@ -229,12 +229,12 @@ final class EventStock {
                 : open.units().productId().equals(productId);
     }
 
-    private int earmarked(EventId eventId, ProductId productId) {
+    private int earmarked(SaleId eventId, ProductId productId) {
         var earmark = earmarks.of(eventId);
         return earmark != null && earmark.productId().equals(productId) ? earmark.units() : 0;
     }
 
-    private void endEarmark(EventId eventId) {
+    private void endEarmark(SaleId eventId) {
         var earmark = earmarks.of(eventId);
         if (earmark != null) {
             earmarks.remove(eventId);

@@ -3,7 +3,7 @@ package com.winemall.product.stock;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -26,7 +26,7 @@ public record Hold(
         ProductId productId,
         CommandId commandId,
         @Nullable CustomerId customerId,
-        @Nullable EventId eventId,
+        @Nullable SaleId eventId,
         int quantity,
         @Nullable LocalizedText title,
         long unitPrice,

@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +33,7 @@ public class ReceiveStockHandler {
     ///
     /// @return empty if the sale is not planned or open with this product
     public Optional<Outcome> handleFor(
-            EventId eventId, ProductId productId, int quantity, String reference) {
+            SaleId eventId, ProductId productId, int quantity, String reference) {
         return changes.change(
                         productId,
                         Set.of(eventId),
@@ -42,7 +42,7 @@ public class ReceiveStockHandler {
     }
 
     private Optional<Outcome> receiveFor(
-            EventId eventId,
+            SaleId eventId,
             StockBatch batch,
             ProductId productId,
             int quantity,

@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
@@ -104,7 +104,7 @@ final class Restoration {
             note(missing, line, units - available(stock));
             return;
         }
-        EventId sale = inAllotment(stock) >= units ? command.eventId() : null;
+        SaleId sale = inAllotment(stock) >= units ? command.eventId() : null;
         if (sale == null) {
             stock.holdForQueue(units);
         } else {

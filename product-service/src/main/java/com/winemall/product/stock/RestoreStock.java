@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record RestoreStock(
         OrderId orderId,
         CustomerId customerId,
-        @Nullable EventId eventId,
+        @Nullable SaleId eventId,
         List<ReducedLine> lines,
         Set<OrderId> displaced) {
 

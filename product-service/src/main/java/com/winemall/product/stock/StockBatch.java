@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.AllotmentCommand;
@@ -155,7 +155,7 @@ public final class StockBatch {
     /// @param reference of the receipt, which the caller knows to be new
     /// @return false if the sale is not planned or open with this product; nothing has changed then
     public boolean receiveFor(
-            EventId eventId, ProductId productId, int quantity, String reference) {
+            SaleId eventId, ProductId productId, int quantity, String reference) {
         if (!eventStock.sells(eventId, productId)) {
             return false;
         }
@@ -244,7 +244,7 @@ public final class StockBatch {
         return earmarks.changed();
     }
 
-    public List<EventId> endedEarmarks() {
+    public List<SaleId> endedEarmarks() {
         return earmarks.removed();
     }
 

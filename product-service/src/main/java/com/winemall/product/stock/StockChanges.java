@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
@@ -39,7 +39,7 @@ class StockChanges {
 
     /// @param events the sales whose allotments the change needs
     <T> Optional<T> change(
-            ProductId productId, Set<EventId> events, Function<StockBatch, T> change) {
+            ProductId productId, Set<SaleId> events, Function<StockBatch, T> change) {
         var batch = stocks.load(Set.of(productId), Set.of(), events, clock.instant());
         if (!batch.has(productId)) {
             return Optional.empty();

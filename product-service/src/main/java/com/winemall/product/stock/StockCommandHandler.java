@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -71,7 +71,7 @@ public class StockCommandHandler {
     private StockBatch load(List<? extends ProductCommand> commands, Instant now) {
         Set<ProductId> products = new HashSet<>();
         Set<OrderId> orders = new HashSet<>();
-        Set<EventId> events = new HashSet<>();
+        Set<SaleId> events = new HashSet<>();
         for (var command : commands) {
             switch (command) {
                 case StockCommand ofOrder -> {

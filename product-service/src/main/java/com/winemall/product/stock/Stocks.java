@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import java.time.Instant;
@@ -14,7 +14,7 @@ public interface Stocks {
     /// Locks the stock of these products and of the sales' allotments, ordered by product id, ends
     /// its expired holds, and reads the previous holds of the orders. An unknown product has no
     /// stock in the batch.
-    StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<EventId> events, Instant now);
+    StockBatch load(Set<ProductId> products, Set<OrderId> orders, Set<SaleId> events, Instant now);
 
     default StockBatch load(Set<ProductId> products, Instant now) {
         return load(products, Set.of(), Set.of(), now);

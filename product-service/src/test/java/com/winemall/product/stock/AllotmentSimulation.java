@@ -2,7 +2,7 @@ package com.winemall.product.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -184,7 +184,7 @@ class AllotmentSimulation {
         }
 
         /// The first request is often too large; the next one is smaller.
-        private AllotStock aTry(EventId event) {
+        private AllotStock aTry(SaleId event) {
             int attempt = 1 + random.nextInt(3);
             return Asked.allot(event, wineOf(event), 7 - 2 * attempt, EVENT_PRICE, attempt);
         }
@@ -248,11 +248,11 @@ class AllotmentSimulation {
         return new ProductId(new UUID(0, number + 1));
     }
 
-    private static EventId event(int number) {
-        return new EventId(new UUID(7, number));
+    private static SaleId event(int number) {
+        return new SaleId(new UUID(7, number));
     }
 
-    private static ProductId wineOf(EventId event) {
+    private static ProductId wineOf(SaleId event) {
         return wine((int) event.value().getLeastSignificantBits() % WINES);
     }
 }

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -47,8 +47,8 @@ class AllotmentTest {
     private static final ProductId ALMAVIVA = new ProductId(new UUID(0, 1));
     private static final ProductId BAROLO = new ProductId(new UUID(0, 2));
     private static final ProductId NO_SUCH_WINE = new ProductId(new UUID(0, 9));
-    private static final EventId EVENT = new EventId(new UUID(7, 1));
-    private static final EventId OTHER_EVENT = new EventId(new UUID(7, 2));
+    private static final SaleId EVENT = new SaleId(new UUID(7, 1));
+    private static final SaleId OTHER_EVENT = new SaleId(new UUID(7, 2));
     private static final long EVENT_PRICE = 19_000;
 
     private final RememberedStocks stocks = new RememberedStocks();
@@ -577,11 +577,11 @@ class AllotmentTest {
         return ((StockEarmarked) handle(Asked.earmark(EVENT, wine, quantity, version))).quantity();
     }
 
-    private AllotmentReply allot(EventId event, ProductId wine, int quantity) {
+    private AllotmentReply allot(SaleId event, ProductId wine, int quantity) {
         return allot(event, wine, quantity, 1);
     }
 
-    private AllotmentReply allot(EventId event, ProductId wine, int quantity, int attempt) {
+    private AllotmentReply allot(SaleId event, ProductId wine, int quantity, int attempt) {
         return handle(Asked.allot(event, wine, quantity, EVENT_PRICE, attempt));
     }
 
@@ -612,14 +612,14 @@ class AllotmentTest {
 
     // Then.
 
-    private static StockAllotted allotted(EventId event, int attempt, int quantity) {
+    private static StockAllotted allotted(SaleId event, int attempt, int quantity) {
         var asked = Asked.allot(event, ALMAVIVA, quantity, EVENT_PRICE, attempt);
         return new StockAllotted(
                 asked.commandId(), event, quantity, EVENT_PRICE, RememberedStocks.TITLE);
     }
 
     private static AllotmentRejected rejected(
-            EventId event, int attempt, int requested, int available) {
+            SaleId event, int attempt, int requested, int available) {
         var asked = Asked.allot(event, ALMAVIVA, requested, EVENT_PRICE, attempt);
         return new AllotmentRejected(asked.commandId(), event, requested, available);
     }

@@ -2,7 +2,7 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -35,18 +35,18 @@ public final class Asked {
     /// @param price absent for the list price
     /// @param attempt number of the event's request
     public static AllotStock allot(
-            EventId event, ProductId wine, int quantity, @Nullable Long price, int attempt) {
+            SaleId event, ProductId wine, int quantity, @Nullable Long price, int attempt) {
         return new AllotStock(
                 new CommandId(event + "/allot/" + attempt), event, wine, quantity, price);
     }
 
-    public static EarmarkStock earmark(EventId event, ProductId wine, int quantity, int version) {
+    public static EarmarkStock earmark(SaleId event, ProductId wine, int quantity, int version) {
         return new EarmarkStock(
                 new CommandId(event + "/earmark/" + version), event, version, wine, quantity);
     }
 
     /// The numbers are the totals of the sale.
-    public static ReduceAllotment reduce(EventId event, int givenBack, int writtenOff) {
+    public static ReduceAllotment reduce(SaleId event, int givenBack, int writtenOff) {
         return new ReduceAllotment(
                 new CommandId(event + "/reduction/" + (givenBack + writtenOff)),
                 event,
@@ -55,31 +55,31 @@ public final class Asked {
                 "broken");
     }
 
-    public static ReturnAllotment returnAllotment(EventId event, int writtenOff) {
+    public static ReturnAllotment returnAllotment(SaleId event, int writtenOff) {
         return new ReturnAllotment(new CommandId(event + "/return"), event, null, writtenOff);
     }
 
-    public static ReturnAllotment returnAllotment(EventId event) {
+    public static ReturnAllotment returnAllotment(SaleId event) {
         return new ReturnAllotment(new CommandId(event + "/return"), event);
     }
 
-    public static ReserveStock reserve(OrderId order, @Nullable EventId event, OrderLine... lines) {
+    public static ReserveStock reserve(OrderId order, @Nullable SaleId event, OrderLine... lines) {
         return reserve(order, event, HOLD, lines);
     }
 
     public static ReserveStock reserve(
-            OrderId order, @Nullable EventId event, Duration hold, OrderLine... lines) {
+            OrderId order, @Nullable SaleId event, Duration hold, OrderLine... lines) {
         return reserve(order, event, WhenOutOfStock.CANCEL, hold, Instant.MAX, lines);
     }
 
     public static ReserveStock reserveOrQueue(
-            OrderId order, @Nullable EventId event, Instant until, OrderLine... lines) {
+            OrderId order, @Nullable SaleId event, Instant until, OrderLine... lines) {
         return reserve(order, event, WhenOutOfStock.RESERVE, HOLD, until, lines);
     }
 
     private static ReserveStock reserve(
             OrderId order,
-            @Nullable EventId event,
+            @Nullable SaleId event,
             WhenOutOfStock whenOutOfStock,
             Duration hold,
             Instant waitUntil,

@@ -2,7 +2,7 @@ package com.winemall.product.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -31,11 +31,11 @@ class EarmarkSimulation {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final List<ProductId> WINES =
             List.of(new ProductId(new UUID(0, 1)), new ProductId(new UUID(0, 2)));
-    private static final List<EventId> EVENTS =
+    private static final List<SaleId> EVENTS =
             List.of(
-                    new EventId(new UUID(7, 1)),
-                    new EventId(new UUID(7, 2)),
-                    new EventId(new UUID(7, 3)));
+                    new SaleId(new UUID(7, 1)),
+                    new SaleId(new UUID(7, 2)),
+                    new SaleId(new UUID(7, 3)));
 
     @Test
     void no_order_gets_a_bottle_of_a_planned_event_and_none_is_lost() {

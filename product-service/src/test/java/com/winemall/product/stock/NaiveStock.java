@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -56,7 +56,7 @@ final class NaiveStock {
     private final Map<ProductId, Integer> openUnits = new HashMap<>();
 
     private final Map<OrderId, Owner> owners = new LinkedHashMap<>();
-    private final Map<EventId, Event> events = new LinkedHashMap<>();
+    private final Map<SaleId, Event> events = new LinkedHashMap<>();
     private final Map<AllotStock, AllotmentReply> refusedTries = new HashMap<>();
     private final List<StockReply> announcements = new ArrayList<>();
 
@@ -161,7 +161,7 @@ final class NaiveStock {
                 : 0;
     }
 
-    private int withOrders(ProductId wine, @Nullable EventId event, State state) {
+    private int withOrders(ProductId wine, @Nullable SaleId event, State state) {
         return owners.values().stream()
                 .filter(it -> it.state == state && it.wine.equals(wine))
                 .filter(it -> event == null || event.equals(it.event))
@@ -364,7 +364,7 @@ final class NaiveStock {
 
         private static final int OPEN = -1;
 
-        private final EventId id;
+        private final SaleId id;
         private final ProductId wine;
         private final @Nullable AllotStock madeBy;
         private int quantity;
@@ -373,7 +373,7 @@ final class NaiveStock {
         private int returned;
 
         /// @param madeBy absent if the event ended before it requested units
-        private Event(EventId id, ProductId wine, int quantity, @Nullable AllotStock madeBy) {
+        private Event(SaleId id, ProductId wine, int quantity, @Nullable AllotStock madeBy) {
             this.id = id;
             this.wine = wine;
             this.quantity = quantity;
@@ -391,7 +391,7 @@ final class NaiveStock {
         private final ReserveStock command;
         private final ProductId wine;
         private final int quantity;
-        private final @Nullable EventId event;
+        private final @Nullable SaleId event;
         private final long price;
         private State state = State.NONE;
         private Instant heldUntil = Instant.MIN;
@@ -408,7 +408,7 @@ final class NaiveStock {
                 ReserveStock command,
                 ProductId wine,
                 int quantity,
-                @Nullable EventId event,
+                @Nullable SaleId event,
                 long price) {
             this.command = command;
             this.wine = wine;

@@ -3,7 +3,7 @@ package com.winemall.product.stock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -129,7 +129,7 @@ class ReduceStockTest {
     /// Otherwise anybody could buy them from the shelf while others wait in the queue of the event.
     @Test
     void units_of_a_sale_event_go_back_to_its_allotment() {
-        var event = new EventId(new UUID(7, 7));
+        var event = new SaleId(new UUID(7, 7));
         var order = new OrderId(new UUID(1, 2));
         var line = new OrderLine(ALMAVIVA, 2);
         stocks.inOneTransaction(

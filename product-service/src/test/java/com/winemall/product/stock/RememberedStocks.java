@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -29,7 +29,7 @@ final class RememberedStocks {
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
     private final Map<OrderId, Map<ProductId, Hold>> holds = new HashMap<>();
     private final Map<String, Allotment> allotments = new LinkedHashMap<>();
-    private final Map<EventId, Earmark> earmarks = new LinkedHashMap<>();
+    private final Map<SaleId, Earmark> earmarks = new LinkedHashMap<>();
     private final List<StockEarmarked> earmarkNews = new ArrayList<>();
     private final List<Movement> movements = new ArrayList<>();
     private final List<StockReply> announcements = new ArrayList<>();

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.LineItem;
@@ -83,7 +83,7 @@ final class SimulatedPool implements ReleasePools {
     }
 
     @Override
-    public void prepare(EventId release) {}
+    public void prepare(SaleId release) {}
 
     @Override
     public void open(Sale release) {
@@ -96,12 +96,12 @@ final class SimulatedPool implements ReleasePools {
     }
 
     @Override
-    public void grow(EventId release, int moreUnits) {
+    public void grow(SaleId release, int moreUnits) {
         quantity += moreUnits;
     }
 
     @Override
-    public boolean shrink(EventId release, int fewerUnits) {
+    public boolean shrink(SaleId release, int fewerUnits) {
         if (isClosed() || taken(release) > quantity - fewerUnits) {
             return false;
         }
@@ -110,12 +110,12 @@ final class SimulatedPool implements ReleasePools {
     }
 
     @Override
-    public int taken(EventId release) {
+    public int taken(SaleId release) {
         return sale.unitsInOrders();
     }
 
     @Override
-    public boolean closeAt(EventId release, Instant end) {
+    public boolean closeAt(SaleId release, Instant end) {
         if (isClosed()) {
             return false;
         }
@@ -124,12 +124,12 @@ final class SimulatedPool implements ReleasePools {
     }
 
     @Override
-    public void close(EventId release) {
+    public void close(SaleId release) {
         closesAt = orders.now();
     }
 
     @Override
-    public boolean isPaused(EventId release) {
+    public boolean isPaused(SaleId release) {
         return false;
     }
 }

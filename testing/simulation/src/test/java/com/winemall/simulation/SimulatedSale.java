@@ -2,7 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.QueueEvent;
@@ -192,7 +192,7 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
     }
 
     @Override
-    public SaleStatus statusOf(EventId other) {
+    public SaleStatus statusOf(SaleId other) {
         throw new Violation("this sale transfers its rest to no other");
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.reply.AllotmentReply;
@@ -141,7 +141,7 @@ final class SimulatedShop {
 
     SimulatedSale schedule(SaleKind kind, SalePlan plan) {
         var planned =
-                Sale.planned(new EventId(new UUID(5, ++ids)), kind, plan, Leftover.FOR_SALE, now());
+                Sale.planned(new SaleId(new UUID(5, ++ids)), kind, plan, Leftover.FOR_SALE, now());
         var sale = new SimulatedSale(network, orders, stock, planned, () -> {});
         sales.put(kind, sale);
         run(sale.change(LockedSale::schedule));

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -36,13 +36,13 @@ final class SimulatedStock implements SimulatedService {
     static final long PRICE = 10_000;
 
     static final ProductId WINE = new ProductId(new UUID(0, 1));
-    static final EventId EVENT = new EventId(new UUID(0, 2));
+    static final SaleId EVENT = new SaleId(new UUID(0, 2));
 
     private final Network network;
     private final Duration skew;
     private final Map<HoldKey, Hold> holds = new LinkedHashMap<>();
-    private final Map<EventId, Allotment> allotments = new LinkedHashMap<>();
-    private final Map<EventId, Earmark> earmarks = new LinkedHashMap<>();
+    private final Map<SaleId, Allotment> allotments = new LinkedHashMap<>();
+    private final Map<SaleId, Earmark> earmarks = new LinkedHashMap<>();
     private final List<Allotment> refusals = new ArrayList<>();
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
     private final Map<ProductId, Integer> received = new HashMap<>();

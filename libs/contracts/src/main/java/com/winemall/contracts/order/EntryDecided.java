@@ -1,7 +1,7 @@
 package com.winemall.contracts.order;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WireName;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param number position among the admitted customers, from 1
 @WireName("EntryDecided")
 public record EntryDecided(
-        EventId eventId,
+        SaleId eventId,
         CustomerId customerId,
         String outcome,
         @Nullable OrderId orderId,

@@ -4,7 +4,7 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -50,7 +50,7 @@ public sealed interface OrderEvent extends Message {
             List<OrderLine> lines,
             @Nullable CouponCode couponCode,
             WhenOutOfStock whenOutOfStock,
-            @Nullable EventId eventId,
+            @Nullable SaleId eventId,
             Duration paymentWindow,
             Duration reservationWindow,
             Instant waitUntil,

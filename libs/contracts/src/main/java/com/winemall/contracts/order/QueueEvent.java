@@ -1,7 +1,7 @@
 package com.winemall.contracts.order;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// An event of a customer's place in the queue of a sale event, or on the list of an allocation.
 public sealed interface QueueEvent extends Message {
 
-    EventId eventId();
+    SaleId eventId();
 
     CustomerId customerId();
 
@@ -36,7 +36,7 @@ public sealed interface QueueEvent extends Message {
     /// @param message the merchant's words
     @WireName("EventCalledOff")
     record EventCalledOff(
-            EventId eventId,
+            SaleId eventId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -50,7 +50,7 @@ public sealed interface QueueEvent extends Message {
     /// @param position from 1
     @WireName("QueueJoined")
     record QueueJoined(
-            EventId eventId,
+            SaleId eventId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -62,7 +62,7 @@ public sealed interface QueueEvent extends Message {
     /// The customer gets no units: the event closed, or fewer are left than the customer wanted.
     @WireName("QueueClosed")
     record QueueClosed(
-            EventId eventId,
+            SaleId eventId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -79,7 +79,7 @@ public sealed interface QueueEvent extends Message {
     /// @param message the merchant's words about the offer, if there are any
     @WireName("AllocationOffered")
     record AllocationOffered(
-            EventId eventId,
+            SaleId eventId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -99,7 +99,7 @@ public sealed interface QueueEvent extends Message {
     /// @param packSize the bottles in one unit; absent for single bottles
     @WireName("AllocationEnding")
     record AllocationEnding(
-            EventId eventId,
+            SaleId eventId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -114,7 +114,7 @@ public sealed interface QueueEvent extends Message {
     /// The merchant has taken the customer off the list of an allocation.
     @WireName("AllocationWithdrawn")
     record AllocationWithdrawn(
-            EventId eventId,
+            SaleId eventId,
             CustomerId customerId,
             long ticket,
             String eventName,
@@ -125,7 +125,7 @@ public sealed interface QueueEvent extends Message {
     /// An allocation has ended without a unit for the customer's wish.
     @WireName("WishNotGranted")
     record WishNotGranted(
-            EventId eventId,
+            SaleId eventId,
             CustomerId customerId,
             long ticket,
             String eventName,

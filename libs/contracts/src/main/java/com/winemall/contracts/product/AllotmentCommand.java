@@ -1,7 +1,7 @@
 package com.winemall.contracts.product;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A command about the stock reserved for a sale event (its allotment).
 public sealed interface AllotmentCommand extends ProductCommand {
 
-    EventId eventId();
+    SaleId eventId();
 
     @Override
     default String key() {
@@ -22,7 +22,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// @param version of the plan; a newer one replaces it, an older one has no effect
     @WireName("EarmarkStock")
     record EarmarkStock(
-            CommandId commandId, EventId eventId, int version, ProductId productId, int quantity)
+            CommandId commandId, SaleId eventId, int version, ProductId productId, int quantity)
             implements AllotmentCommand {}
 
     /// Reserve all units of a sale event, or none, beginning with those earmarked for it. If it has
@@ -33,7 +33,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
     @WireName("AllotStock")
     record AllotStock(
             CommandId commandId,
-            EventId eventId,
+            SaleId eventId,
             ProductId productId,
             int quantity,
             @Nullable Long price)
@@ -48,7 +48,7 @@ public sealed interface AllotmentCommand extends ProductCommand {
     @WireName("ReduceAllotment")
     record ReduceAllotment(
             CommandId commandId,
-            EventId eventId,
+            SaleId eventId,
             int givenBack,
             int writtenOff,
             @Nullable String reason)
@@ -63,12 +63,12 @@ public sealed interface AllotmentCommand extends ProductCommand {
     @WireName("ReturnAllotment")
     record ReturnAllotment(
             CommandId commandId,
-            EventId eventId,
-            @Nullable EventId heir,
+            SaleId eventId,
+            @Nullable SaleId heir,
             @Nullable Integer writtenOff)
             implements AllotmentCommand {
 
-        public ReturnAllotment(CommandId commandId, EventId eventId) {
+        public ReturnAllotment(CommandId commandId, SaleId eventId) {
             this(commandId, eventId, null, null);
         }
     }

@@ -2,7 +2,7 @@ package com.winemall.contracts.product;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
@@ -38,7 +38,7 @@ public sealed interface StockCommand extends ProductCommand {
             CustomerId customerId,
             List<OrderLine> lines,
             WhenOutOfStock whenOutOfStock,
-            @Nullable EventId eventId,
+            @Nullable SaleId eventId,
             Duration holdFor,
             Duration holdForWhenServed,
             Instant waitUntil)

@@ -1,7 +1,7 @@
 package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The reply to a command about a sale event's allotment.
 public sealed interface AllotmentReply extends OrderReply {
 
-    EventId eventId();
+    SaleId eventId();
 
     @Override
     default String key() {
@@ -19,7 +19,7 @@ public sealed interface AllotmentReply extends OrderReply {
     /// So many units are set aside for the planned event. Sent again with the same command id when
     /// it has more.
     @WireName("StockEarmarked")
-    record StockEarmarked(CommandId commandId, EventId eventId, int quantity)
+    record StockEarmarked(CommandId commandId, SaleId eventId, int quantity)
             implements AllotmentReply {}
 
     /// The units are reserved for the sale event.
@@ -30,7 +30,7 @@ public sealed interface AllotmentReply extends OrderReply {
     @WireName("StockAllotted")
     record StockAllotted(
             CommandId commandId,
-            EventId eventId,
+            SaleId eventId,
             int quantity,
             long price,
             @Nullable LocalizedText wine)
@@ -40,12 +40,12 @@ public sealed interface AllotmentReply extends OrderReply {
     ///
     /// @param quantity all units that it has given back or written off so far
     @WireName("AllotmentReduced")
-    record AllotmentReduced(CommandId commandId, EventId eventId, int quantity)
+    record AllotmentReduced(CommandId commandId, SaleId eventId, int quantity)
             implements AllotmentReply {}
 
     /// There are fewer units in stock than the event requested.
     @WireName("AllotmentRejected")
-    record AllotmentRejected(CommandId commandId, EventId eventId, int requested, int available)
+    record AllotmentRejected(CommandId commandId, SaleId eventId, int requested, int available)
             implements AllotmentReply {}
 
     /// The units that the event did not sell are back in stock.
@@ -54,10 +54,10 @@ public sealed interface AllotmentReply extends OrderReply {
     ///   named one
     @WireName("AllotmentReturned")
     record AllotmentReturned(
-            CommandId commandId, EventId eventId, int quantity, @Nullable Integer unitsOfHeir)
+            CommandId commandId, SaleId eventId, int quantity, @Nullable Integer unitsOfHeir)
             implements AllotmentReply {
 
-        public AllotmentReturned(CommandId commandId, EventId eventId, int quantity) {
+        public AllotmentReturned(CommandId commandId, SaleId eventId, int quantity) {
             this(commandId, eventId, quantity, null);
         }
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
@@ -45,7 +45,7 @@ class MessageCodecTest {
                         new CustomerId(ID),
                         List.of(new OrderLine(new ProductId(ID), 3)),
                         WhenOutOfStock.RESERVE,
-                        new EventId(ID),
+                        new SaleId(ID),
                         Duration.ofMinutes(6),
                         Duration.ofMinutes(7),
                         NOW);

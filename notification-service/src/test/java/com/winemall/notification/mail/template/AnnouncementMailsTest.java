@@ -3,7 +3,7 @@ package com.winemall.notification.mail.template;
 import static com.winemall.notification.mail.SomeMails.DUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.mail.Amount;
@@ -39,7 +39,7 @@ class AnnouncementMailsTest {
 
     private static final String SHOP = TestSettings.SHOP.url();
     private static final String UNSUBSCRIBE = SHOP + "/api/advertising/unsubscribe?token=a-token";
-    private static final EventId SALE = new EventId(new UUID(1, 1));
+    private static final SaleId SALE = new SaleId(new UUID(1, 1));
     private static final ShownWine BAROLO =
             new ShownWine(
                     new ProductId(new UUID(2, 1)),

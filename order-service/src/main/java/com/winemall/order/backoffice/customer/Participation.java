@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.customer;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.web.OrderView;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param granted how many of the wished units were granted; their orders are included in `orders`
 /// @param isOver whether the sale no longer sells or grants units automatically
 record Participation(
-        EventId eventId,
+        SaleId eventId,
         String name,
         int quantity,
         Instant opensAt,

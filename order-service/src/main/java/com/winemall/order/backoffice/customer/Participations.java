@@ -9,7 +9,7 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.customer.Participation.Attempt;
 import com.winemall.order.backoffice.customer.Participation.OfferedShare;
@@ -106,7 +106,7 @@ class Participations {
             ResultSet row, List<Attempt> attempts, List<OrderView> orders) throws SQLException {
         var share = row.getObject("share", Integer.class);
         return new Participation(
-                new EventId(row.getObject("id", UUID.class)),
+                new SaleId(row.getObject("id", UUID.class)),
                 row.getString("name"),
                 row.getInt("quantity"),
                 instant(row, "opens_at"),

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -50,7 +50,7 @@ record SalesReport(
     record SaleEarnings(ReportedSale sale, SalesFigures figures) {}
 
     /// @param allocation false for a release
-    record ReportedSale(EventId eventId, String name, boolean allocation) {}
+    record ReportedSale(SaleId eventId, String name, boolean allocation) {}
 
     /// @param startsAt the day's first moment in the shop's zone
     record DaySales(LocalDate day, Instant startsAt, SalesFigures figures) {}

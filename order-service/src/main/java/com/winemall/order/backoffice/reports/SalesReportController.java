@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.reports;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.workbooks.Workbooks;
 import com.winemall.settings.CurrentSettings;
@@ -79,7 +79,7 @@ class SalesReportController {
     private SalesReports.Scope scope(SalesFilter filter) {
         var from = filter.from();
         var until = filter.until();
-        var id = filter.eventId() == null ? null : new EventId(filter.eventId());
+        var id = filter.eventId() == null ? null : new SaleId(filter.eventId());
         var sale =
                 id == null
                         ? null

@@ -2,7 +2,7 @@ package com.winemall.order.backoffice.reports;
 
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.reports.SalesReport.CustomerSales;
 import com.winemall.order.backoffice.reports.SalesReport.DaySales;
 import com.winemall.order.backoffice.reports.SalesReport.ReportCounts;
@@ -37,7 +37,7 @@ class SalesReports {
         this.settings = settings;
     }
 
-    Optional<ReportedSale> sale(EventId id) {
+    Optional<ReportedSale> sale(SaleId id) {
         return Optional.ofNullable(sales(List.of(id)).get(id));
     }
 
@@ -126,14 +126,14 @@ class SalesReports {
                 .toList();
     }
 
-    private Map<EventId, ReportedSale> sales(List<EventId> ids) {
+    private Map<SaleId, ReportedSale> sales(List<SaleId> ids) {
         return jdbc
                 .sql(
                         "select id, name, kind = 'ALLOCATION' as allocation from sale where id = any(:ids::uuid[])")
-                .param("ids", texts(ids, EventId::value))
+                .param("ids", texts(ids, SaleId::value))
                 .query((row, _) ->
                         new ReportedSale(
-                                new EventId(row.getObject("id", UUID.class)),
+                                new SaleId(row.getObject("id", UUID.class)),
                                 row.getString("name"),
                                 row.getBoolean("allocation")))
                 .list()

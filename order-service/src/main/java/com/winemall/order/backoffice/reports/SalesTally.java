@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.backoffice.statement.Booking;
@@ -25,7 +25,7 @@ final class SalesTally {
     final Map<ProductId, SalesFigures> byWine = new LinkedHashMap<>();
     final Map<Split.NoWine, SalesFigures> withoutWine = new EnumMap<>(Split.NoWine.class);
     final Map<CustomerId, SalesFigures> byCustomer = new LinkedHashMap<>();
-    final Map<EventId, SalesFigures> bySale = new LinkedHashMap<>();
+    final Map<SaleId, SalesFigures> bySale = new LinkedHashMap<>();
     SalesFigures outsideSales = SalesFigures.ZERO;
     final SortedMap<LocalDate, SalesFigures> byDay = new TreeMap<>();
 

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -20,7 +20,7 @@ public record Booking(
         Kind kind,
         OrderId orderId,
         CustomerId customerId,
-        @Nullable EventId eventId,
+        @Nullable SaleId eventId,
         @Nullable String reference,
         @Nullable BigDecimal vatPercent,
         Split split) {

@@ -6,7 +6,7 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.DiscountShares;
 import com.winemall.order.orders.core.LineItem;
@@ -89,7 +89,7 @@ public class MoneyMovements {
 
     /// @param days may be without limits only for a sale
     /// @param sale only the orders of this release or allocation; null for all orders
-    public Ledger ledger(Days days, @Nullable EventId sale) {
+    public Ledger ledger(Days days, @Nullable SaleId sale) {
         var condition = sale == null ? IN_DAYS : IN_DAYS + " and event_id = :sale";
         // An order that a coupon has made free moves no money, but its bottles are sold.
         var keys =
@@ -129,7 +129,7 @@ public class MoneyMovements {
         return new PaidOrder(
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
-                sale == null ? null : new EventId(sale),
+                sale == null ? null : new SaleId(sale),
                 OrderStatus.valueOf(row.getString("status")).isEnded(),
                 DiscountShares.add(lines, unshared),
                 row.getLong("delivery_cost"),

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.Booking.Kind;
 import com.winemall.order.orders.core.LineItem;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record PaidOrder(
         OrderId id,
         CustomerId customerId,
-        @Nullable EventId eventId,
+        @Nullable SaleId eventId,
         boolean isEnded,
         List<LineItem> lines,
         long deliveryCost,

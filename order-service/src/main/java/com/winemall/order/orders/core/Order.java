@@ -4,7 +4,7 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
@@ -481,7 +481,7 @@ public final class Order {
         return placement.terms.origin;
     }
 
-    public @Nullable EventId eventId() {
+    public @Nullable SaleId eventId() {
         return placement.terms.eventId;
     }
 
@@ -666,7 +666,7 @@ public final class Order {
     public record Terms(
             OrderOrigin origin,
             WhenOutOfStock whenOutOfStock,
-            @Nullable EventId eventId,
+            @Nullable SaleId eventId,
             @Nullable Duration reservationWindow) {}
 
     /// @param termsVersion of the merchant's terms that the customer was shown

@@ -7,7 +7,7 @@ import static com.winemall.starter.jdbc.SqlTable.column;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
@@ -242,7 +242,7 @@ final class OrderRows {
                 new Order.Terms(
                         OrderOrigin.valueOf(row.getString("origin")),
                         WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
-                        convert(row.getObject("event_id", UUID.class), EventId::new),
+                        convert(row.getObject("event_id", UUID.class), SaleId::new),
                         convert(
                                 row.getObject("reservation_seconds", Long.class),
                                 Duration::ofSeconds)),

@@ -3,7 +3,7 @@ package com.winemall.order.orders.web;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.Parcel;
@@ -51,7 +51,7 @@ public record OrderView(
         long total,
         @Nullable Instant paymentDueAt,
         @Nullable Integer position,
-        @Nullable EventId eventId,
+        @Nullable SaleId eventId,
         @Nullable ShipmentView shipment,
         @Nullable Fulfilment fulfilment,
         @Nullable PickupView pickup,

@@ -2,7 +2,7 @@ package com.winemall.order.sales.allocation;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler;
@@ -131,7 +131,7 @@ class AllocationController {
     /// @param message the merchant's words about the offer
     /// @param calledOff the merchant's message, if the allocation was cancelled
     record OwnAllocation(
-            EventId eventId,
+            SaleId eventId,
             String name,
             ProductId productId,
             long price,

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///   too few
 /// @param totals absent in lists
 record AllocationView(
-        EventId id,
+        SaleId id,
         String name,
         ProductId productId,
         int quantity,

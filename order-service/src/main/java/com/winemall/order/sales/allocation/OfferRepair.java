@@ -1,7 +1,7 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.starter.audit.CopyRepair;
 import java.util.UUID;
@@ -27,7 +27,7 @@ class OfferRepair {
                                                                     "ALLOCATION_OFFERED ", ""))))
                                     .collect(Collectors.toSet());
                     sales.change(
-                            new EventId(gap.id()),
+                            new SaleId(gap.id()),
                             sale -> {
                                 sale.list().offerAgain(customers);
                                 return sale;

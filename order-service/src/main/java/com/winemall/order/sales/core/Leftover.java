@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import jakarta.validation.constraints.NotNull;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param releaseId for [Destination#RELEASE] only: the release of the same product to which they
 ///   are transferred
-public record Leftover(@NotNull Destination to, @Nullable EventId releaseId) {
+public record Leftover(@NotNull Destination to, @Nullable SaleId releaseId) {
 
     public static final Leftover FOR_SALE = new Leftover(Destination.SALE, null);
 

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.product.AllotmentCommand;
@@ -32,7 +32,7 @@ public final class LockedSale {
     private static final int ORDERS_PER_STEP = 100;
     private static final int CUSTOMERS_PER_STEP = 500;
 
-    final EventId id;
+    final SaleId id;
     final Instant now;
     final SaleContext context;
     final SaleRecords records;

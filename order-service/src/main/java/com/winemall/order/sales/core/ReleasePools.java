@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import java.time.Instant;
 
 /// The pools that admit the customers of releases (ADR 21). Changes take effect with the commit of
@@ -8,25 +8,25 @@ import java.time.Instant;
 public interface ReleasePools {
 
     /// Draws the secret of the release's lottery.
-    void prepare(EventId release);
+    void prepare(SaleId release);
 
     /// Lets customers enter from the release's opening until its end, when the pool closes by
     /// itself.
     void open(Sale release);
 
-    void grow(EventId release, int moreUnits);
+    void grow(SaleId release, int moreUnits);
 
     /// @return false if the pool has closed, or if admissions have these units; nothing has changed
     ///   then
-    boolean shrink(EventId release, int fewerUnits);
+    boolean shrink(SaleId release, int fewerUnits);
 
     /// Returns the units of the admissions that are held or sold.
-    int taken(EventId release);
+    int taken(SaleId release);
 
     /// @return false if the pool has closed already
-    boolean closeAt(EventId release, Instant end);
+    boolean closeAt(SaleId release, Instant end);
 
-    void close(EventId release);
+    void close(SaleId release);
 
-    boolean isPaused(EventId release);
+    boolean isPaused(SaleId release);
 }

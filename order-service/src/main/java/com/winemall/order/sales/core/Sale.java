@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Order;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dueAt when [LockedSale#handleDue] has something to do next
 /// @param deletedAt absent unless it was planned by mistake, and is hidden (ADR 50)
 public record Sale(
-        EventId id,
+        SaleId id,
         SaleKind kind,
         SalePlan plan,
         @Nullable LocalizedText wine,
@@ -40,7 +40,7 @@ public record Sale(
 
     /// Creates a sale that has not asked for units yet: see [LockedSale#schedule].
     public static Sale planned(
-            EventId id, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
+            SaleId id, SaleKind kind, SalePlan plan, Leftover leftover, Instant now) {
         return new Sale(
                 id,
                 kind,

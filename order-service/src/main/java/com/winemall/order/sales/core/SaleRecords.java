@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +29,7 @@ public interface SaleRecords {
     boolean isTransferTarget();
 
     /// Reads the status of another sale without locking it.
-    SaleStatus statusOf(EventId other);
+    SaleStatus statusOf(SaleId other);
 
     /// Returns whether the saga may still reserve units for an order of this sale.
     boolean hasUndecidedOrders();

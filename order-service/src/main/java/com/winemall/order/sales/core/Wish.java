@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
 import java.util.UUID;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param orderId of the granted units
 public record Wish(
         UUID id,
-        EventId eventId,
+        SaleId eventId,
         CustomerId customerId,
         int quantity,
         Instant wishedAt,

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.firstcome.AdmissionResult;
@@ -51,7 +51,7 @@ public class EnterReleaseHandler {
     /// Decides about entries of one release together, in their order.
     ///
     /// @return one for each entry; empty if its customer is not eligible
-    public List<Optional<Attempt>> handleAll(EventId release, List<EnterSale> entries) {
+    public List<Optional<Attempt>> handleAll(SaleId release, List<EnterSale> entries) {
         var isForPool = forPool(entries);
         var arrivals = entries.stream().filter(isForPool).map(this::arrival).toList();
         var attempts = admissions.attempt(release.value(), arrivals).iterator();

@@ -3,7 +3,7 @@ package com.winemall.order.sales.entry;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.starter.FreshIds;
@@ -64,7 +64,7 @@ public class EntryHistory {
     /// Lists the results of a release's entries, the newest first.
     ///
     /// @param outcome null for all
-    public List<PastEntry> page(EventId event, @Nullable EntryOutcome outcome, Paging paging) {
+    public List<PastEntry> page(SaleId event, @Nullable EntryOutcome outcome, Paging paging) {
         return jdbc.sql(
                         """
                         select id, customer_id, outcome, order_id, number, decided_at as at
@@ -85,7 +85,7 @@ public class EntryHistory {
                 .list();
     }
 
-    public long count(EventId event, @Nullable EntryOutcome outcome) {
+    public long count(SaleId event, @Nullable EntryOutcome outcome) {
         return jdbc.sql(
                         """
                         select count(*)
@@ -102,7 +102,7 @@ public class EntryHistory {
     /// Customers whose bottles are set aside and not paid for, in the order of their numbers.
     ///
     /// @param paging its `after` is the id of a holder's order
-    public List<Holder> holders(EventId event, Paging paging) {
+    public List<Holder> holders(SaleId event, Paging paging) {
         return jdbc.sql(
                         """
                         select place.number, place.person as customer_id,
@@ -129,7 +129,7 @@ public class EntryHistory {
                 .list();
     }
 
-    public long countHolders(EventId event) {
+    public long countHolders(SaleId event) {
         return jdbc.sql(
                         """
                         select count(*) from place where pool_id = :event and state = 'ADMITTED'

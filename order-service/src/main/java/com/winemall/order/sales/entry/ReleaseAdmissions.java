@@ -1,7 +1,7 @@
 package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
@@ -128,7 +128,7 @@ class ReleaseAdmissions implements PoolOwner {
 
     private static EntryDecided admission(Admission admission, Instant now) {
         return new EntryDecided(
-                new EventId(admission.poolId()),
+                new SaleId(admission.poolId()),
                 new CustomerId(admission.person()),
                 EntryOutcome.ADMITTED.name(),
                 new OrderId(admission.reference()),
@@ -161,7 +161,7 @@ class ReleaseAdmissions implements PoolOwner {
                         .map(it ->
                                 SaleChanges.outgoing(
                                         new QueueJoined(
-                                                new EventId(it.poolId()),
+                                                new SaleId(it.poolId()),
                                                 new CustomerId(it.person()),
                                                 it.ticket(),
                                                 releaseOf(it.poolId()).plan().name(),
@@ -182,7 +182,7 @@ class ReleaseAdmissions implements PoolOwner {
                         .map(Admission::poolId)
                         .distinct()
                         .filter(it ->
-                                sales.find(new EventId(it)).orElseThrow().cancellation() != null)
+                                sales.find(new SaleId(it)).orElseThrow().cancellation() != null)
                         .collect(Collectors.toSet());
         outbox.add(
                 admissions.stream()
@@ -190,7 +190,7 @@ class ReleaseAdmissions implements PoolOwner {
                         .map(it ->
                                 SaleChanges.outgoing(
                                         new QueueClosed(
-                                                new EventId(it.poolId()),
+                                                new SaleId(it.poolId()),
                                                 new CustomerId(it.person()),
                                                 it.ticket(),
                                                 releaseOf(it.poolId()).plan().name(),
@@ -201,7 +201,7 @@ class ReleaseAdmissions implements PoolOwner {
     }
 
     private Sale releaseOf(UUID poolId) {
-        return cache.find(new EventId(poolId)).orElseThrow();
+        return cache.find(new SaleId(poolId)).orElseThrow();
     }
 
     @Override
@@ -234,12 +234,12 @@ class ReleaseAdmissions implements PoolOwner {
 
     @Override
     public void settling(UUID poolId) {
-        changes.getObject().beforeSettling(new EventId(poolId));
+        changes.getObject().beforeSettling(new SaleId(poolId));
     }
 
     @Override
     public void settled(UUID poolId, long withdrawn) {
-        var id = new EventId(poolId);
+        var id = new SaleId(poolId);
         changes.getObject().admissionsStored(id);
         log.atInfo()
                 .addKeyValue("eventId", id)

@@ -4,7 +4,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.core.OrderStatus;
@@ -51,7 +51,7 @@ class JdbcAllocations implements Allocations {
         this.buyers = buyers;
     }
 
-    Holdings holdings(EventId id) {
+    Holdings holdings(SaleId id) {
         var shares = jdbc.sql(SHARES).param("id", id.value()).query(JdbcAllocations::share).list();
         var former = buyers.whoLeft(shares.stream().map(Share::customerId).toList());
         return new Holdings(
@@ -64,7 +64,7 @@ class JdbcAllocations implements Allocations {
                         .list());
     }
 
-    Holdings holdingsOf(EventId id, CustomerId customer) {
+    Holdings holdingsOf(SaleId id, CustomerId customer) {
         var parameters = Map.of("id", id.value(), "customer", customer.value());
         return new Holdings(
                 jdbc.sql(SHARES + "and customer_id = :customer")
@@ -77,7 +77,7 @@ class JdbcAllocations implements Allocations {
                         .list());
     }
 
-    void lockShare(EventId id, CustomerId customer) {
+    void lockShare(SaleId id, CustomerId customer) {
         jdbc.sql(SHARES + "and customer_id = :customer for no key update")
                 .param("id", id.value())
                 .param("customer", customer.value())
@@ -85,7 +85,7 @@ class JdbcAllocations implements Allocations {
                 .list();
     }
 
-    void store(EventId id, SaleEffects effects) {
+    void store(SaleId id, SaleEffects effects) {
         if (!effects.shares().isEmpty()) {
             sharesOf(id).store(jdbc, effects.shares().values());
         }
@@ -105,7 +105,7 @@ class JdbcAllocations implements Allocations {
         }
     }
 
-    private static SqlTable<Share> sharesOf(EventId id) {
+    private static SqlTable<Share> sharesOf(SaleId id) {
         return new SqlTable<>(
                 "allocation_share",
                 "allocation_id, customer_id",
@@ -120,7 +120,7 @@ class JdbcAllocations implements Allocations {
     }
 
     /// A sequence gives the entries their order.
-    private static SqlTable<LogEntry> logOf(EventId id) {
+    private static SqlTable<LogEntry> logOf(SaleId id) {
         return new SqlTable<>(
                 "allocation_log",
                 "allocation_id, number",
@@ -136,7 +136,7 @@ class JdbcAllocations implements Allocations {
     }
 
     @Override
-    public List<EventId> offeredTo(CustomerId customer) {
+    public List<SaleId> offeredTo(CustomerId customer) {
         return jdbc.sql(
                         """
                         select id from sale join allocation_share on allocation_id = sale.id
@@ -144,12 +144,12 @@ class JdbcAllocations implements Allocations {
                         order by id desc
                         """)
                 .param("customer", customer.value())
-                .query((row, _) -> new EventId(row.getObject("id", UUID.class)))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
                 .list();
     }
 
     @Override
-    public int unitsInOrders(EventId id) {
+    public int unitsInOrders(SaleId id) {
         return jdbc.sql(
                         "select coalesce(sum(quantity), 0)::integer from ("
                                 + DRAWS
@@ -160,7 +160,7 @@ class JdbcAllocations implements Allocations {
     }
 
     @Override
-    public List<LoggedAction> log(EventId id, long offset, int size) {
+    public List<LoggedAction> log(SaleId id, long offset, int size) {
         return jdbc.sql(
                         """
                         select row_number() over (order by log.number) as number, log.at, log.action,
@@ -180,7 +180,7 @@ class JdbcAllocations implements Allocations {
     }
 
     @Override
-    public long countLog(EventId id) {
+    public long countLog(SaleId id) {
         return jdbc.sql("select count(*) from allocation_log where allocation_id = :id")
                 .param("id", id.value())
                 .query(Long.class)

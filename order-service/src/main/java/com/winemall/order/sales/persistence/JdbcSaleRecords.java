@@ -1,7 +1,7 @@
 package com.winemall.order.sales.persistence;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.SaleRecords;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What the tables of this module, and the view `sale_order`, have about one sale.
-record JdbcSaleRecords(EventId id, JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes)
+record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes)
         implements SaleRecords {
 
     /// The orders of the sale, with those that staff have granted for its wishes.
@@ -78,7 +78,7 @@ record JdbcSaleRecords(EventId id, JdbcClient jdbc, JdbcAllocations allocations,
     }
 
     @Override
-    public SaleStatus statusOf(EventId other) {
+    public SaleStatus statusOf(SaleId other) {
         return jdbc.sql("select status from sale where id = :id")
                 .param("id", other.value())
                 .query((row, _) -> SaleStatus.valueOf(row.getString("status")))

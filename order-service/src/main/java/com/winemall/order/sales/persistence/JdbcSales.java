@@ -8,7 +8,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.Sales;
@@ -162,16 +162,16 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public void store(EventId id, SaleEffects effects) {
+    public void store(SaleId id, SaleEffects effects) {
         allocations.store(id, effects);
         wishes.storeDecided(effects.wishes());
     }
 
     @Override
-    public List<Sale> lock(Set<EventId> ids) {
+    public List<Sale> lock(Set<SaleId> ids) {
         return excludingShares(
                 jdbc.sql(SELECT + "where id = any(:ids::uuid[]) order by id for no key update")
-                        .param("ids", texts(ids, EventId::value))
+                        .param("ids", texts(ids, SaleId::value))
                         .query(JdbcSales::sale)
                         .list());
     }
@@ -204,7 +204,7 @@ class JdbcSales implements Sales {
         return locked;
     }
 
-    private void lockList(String function, EventId id) {
+    private void lockList(String function, SaleId id) {
         jdbc.sql("select %s(:space, :id)".formatted(function))
                 .param("space", LIST_LOCKS)
                 .param("id", id.value().hashCode())
@@ -213,14 +213,14 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public Optional<Sale> lockShare(EventId id, CustomerId customer) {
+    public Optional<Sale> lockShare(SaleId id, CustomerId customer) {
         lockList("pg_advisory_xact_lock_shared", id);
         allocations.lockShare(id, customer);
         return find(id);
     }
 
     @Override
-    public Optional<Sale> find(EventId id) {
+    public Optional<Sale> find(SaleId id) {
         return jdbc.sql(SELECT + "where id = :id")
                 .param("id", id.value())
                 .query(JdbcSales::sale)
@@ -228,12 +228,12 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public SaleRecords recordsOf(EventId id) {
+    public SaleRecords recordsOf(SaleId id) {
         return new JdbcSaleRecords(id, jdbc, allocations, wishes);
     }
 
     @Override
-    public List<EventId> withOffersCountingBefore(Instant time, int max) {
+    public List<SaleId> withOffersCountingBefore(Instant time, int max) {
         return jdbc.sql(
                         """
                         select id from sale
@@ -242,7 +242,7 @@ class JdbcSales implements Sales {
                         """)
                 .param("time", utc(time))
                 .param("max", max)
-                .query((row, _) -> new EventId(row.getObject("id", UUID.class)))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
                 .list();
     }
 
@@ -323,14 +323,14 @@ class JdbcSales implements Sales {
         var transferTo = row.getObject("transfer_to", UUID.class);
         return new Leftover(
                 Leftover.Destination.valueOf(row.getString("leftover")),
-                transferTo == null ? null : new EventId(transferTo));
+                transferTo == null ? null : new SaleId(transferTo));
     }
 
     private static Sale sale(ResultSet row, int number) throws SQLException {
         var window = row.getObject("payment_window_seconds", Long.class);
         var title = row.getString("wine_title");
         return new Sale(
-                new EventId(row.getObject("id", UUID.class)),
+                new SaleId(row.getObject("id", UUID.class)),
                 SaleKind.valueOf(row.getString("kind")),
                 new SalePlan(
                         row.getString("name"),

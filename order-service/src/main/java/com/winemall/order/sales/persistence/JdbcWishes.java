@@ -5,7 +5,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.sales.Wishes;
@@ -50,7 +50,7 @@ class JdbcWishes implements Wishes {
     }
 
     @Override
-    public boolean canWish(EventId release, CustomerId customer) {
+    public boolean canWish(SaleId release, CustomerId customer) {
         return jdbc.sql(
                         """
                         select exists (
@@ -83,7 +83,7 @@ class JdbcWishes implements Wishes {
     }
 
     @Override
-    public void remove(EventId release, CustomerId customer) {
+    public void remove(SaleId release, CustomerId customer) {
         jdbc.sql(
                         """
                         delete from wish
@@ -95,7 +95,7 @@ class JdbcWishes implements Wishes {
     }
 
     @Override
-    public Optional<Wish> find(EventId release, CustomerId customer) {
+    public Optional<Wish> find(SaleId release, CustomerId customer) {
         return jdbc.sql(OF_RELEASE + "and customer_id = :customer")
                 .param("release", release.value())
                 .param("customer", customer.value())
@@ -104,7 +104,7 @@ class JdbcWishes implements Wishes {
     }
 
     @Override
-    public List<Wish> page(EventId release, @Nullable UUID after, long offset, int size) {
+    public List<Wish> page(SaleId release, @Nullable UUID after, long offset, int size) {
         return ofPresentCustomers(
                         release,
                         """
@@ -121,19 +121,19 @@ class JdbcWishes implements Wishes {
     }
 
     @Override
-    public long count(EventId release) {
+    public long count(SaleId release) {
         return ofPresentCustomers(release, "").query((_, _) -> true).list().size();
     }
 
     @Override
-    public Optional<Wish> lock(EventId release, UUID id) {
+    public Optional<Wish> lock(SaleId release, UUID id) {
         return ofPresentCustomers(release, "and id = :id for update")
                 .param("id", id)
                 .query(ROW)
                 .optional();
     }
 
-    List<Wish> lockNext(EventId release, int max) {
+    List<Wish> lockNext(SaleId release, int max) {
         return ofPresentCustomers(
                         release,
                         """
@@ -151,7 +151,7 @@ class JdbcWishes implements Wishes {
     }
 
     /// Selects the wishes of a release without those of customers who have deleted their accounts.
-    private JdbcClient.StatementSpec ofPresentCustomers(EventId release, String conditions) {
+    private JdbcClient.StatementSpec ofPresentCustomers(SaleId release, String conditions) {
         var customers =
                 jdbc.sql("select customer_id from wish where event_id = :release")
                         .param("release", release.value())

@@ -4,7 +4,7 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.PayerListener;
@@ -132,7 +132,7 @@ class Reviews implements OrderBatchListener, PayerListener {
         return status.isInShop() || status.hasLeft();
     }
 
-    private static EventId eventOf(Order order) {
+    private static SaleId eventOf(Order order) {
         return Objects.requireNonNull(order.eventId());
     }
 
@@ -160,7 +160,7 @@ class Reviews implements OrderBatchListener, PayerListener {
                 .query((row, _) ->
                         new Due(
                                 new OrderId(row.getObject("order_id", UUID.class)),
-                                new EventId(row.getObject("event_id", UUID.class)),
+                                new SaleId(row.getObject("event_id", UUID.class)),
                                 row.getBoolean("card_is_known"),
                                 row.getLong("revision")))
                 .list();
@@ -211,7 +211,7 @@ class Reviews implements OrderBatchListener, PayerListener {
 
     /// Returns all orders of the release that were ever paid, including those that were cancelled
     /// since.
-    List<Row> of(EventId event) {
+    List<Row> of(SaleId event) {
         return jdbc.sql(
                         """
                         select order_id, mailbox, phone, address, card, cleared_by
@@ -243,7 +243,7 @@ class Reviews implements OrderBatchListener, PayerListener {
                 .update();
     }
 
-    record Due(OrderId orderId, EventId eventId, boolean isCardKnown, long revision) {}
+    record Due(OrderId orderId, SaleId eventId, boolean isCardKnown, long revision) {}
 
     /// @param traits hashes, which can only be compared
     /// @param clearedBy the name of a member of staff

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.review;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.starter.secret.Sha256;
 import java.text.Normalizer;
@@ -20,7 +20,7 @@ enum Trait {
     private static final int PHONE_DIGITS = 9;
 
     /// Returns a hash of the last digits of the phone number, or null if the order has no address.
-    static @Nullable String phoneOf(EventId event, Fulfilment.@Nullable Address address) {
+    static @Nullable String phoneOf(SaleId event, Fulfilment.@Nullable Address address) {
         if (address == null) {
             return null;
         }
@@ -31,7 +31,7 @@ enum Trait {
     /// Returns a hash of the letters and digits of the address without its recipient, or null if
     /// the order has no address. The second line is included, because it tells the flats of one
     /// building apart.
-    static @Nullable String addressOf(EventId event, Fulfilment.@Nullable Address address) {
+    static @Nullable String addressOf(SaleId event, Fulfilment.@Nullable Address address) {
         if (address == null) {
             return null;
         }
@@ -43,7 +43,7 @@ enum Trait {
                         .toLowerCase(Locale.ROOT));
     }
 
-    static String hash(EventId event, String value) {
+    static String hash(SaleId event, String value) {
         return HexFormat.of().formatHex(Sha256.of(event + ":" + value));
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Leftover;
@@ -24,17 +24,17 @@ public class KnownSales {
 
     /// Needs no database while the sale is cached.
     Sale get(UUID id) {
-        return cache.find(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+        return cache.find(new SaleId(id)).orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     /// Needs no database while the release is cached.
     public Sale release(UUID id) {
-        return cache.findRelease(new EventId(id)).orElseThrow(() -> SaleProblem.notFound(id));
+        return cache.findRelease(new SaleId(id)).orElseThrow(() -> SaleProblem.notFound(id));
     }
 
     /// Reads the sale from the database, so that it agrees with its list and its orders.
     Sale stored(UUID id) {
-        return sales.find(new EventId(id))
+        return sales.find(new SaleId(id))
                 .filter(sale -> sale.deletedAt() == null)
                 .orElseThrow(() -> SaleProblem.notFound(id));
     }

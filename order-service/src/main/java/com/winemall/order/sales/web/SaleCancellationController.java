@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
@@ -46,7 +46,7 @@ class SaleCancellationController {
     @PostMapping
     SaleCancellationView callOff(
             @PathVariable UUID id, @Valid @RequestBody NewSaleCancellation body) {
-        views.done(id, running.cancel(new EventId(id), body.message().strip()));
+        views.done(id, running.cancel(new SaleId(id), body.message().strip()));
         return progress(id);
     }
 
@@ -59,7 +59,7 @@ class SaleCancellationController {
                     SaleProblem.EVENT_NOT_FOUND,
                     "No event with the id %s was called off".formatted(id));
         }
-        var orders = sales.recordsOf(new EventId(id)).orderCounts();
+        var orders = sales.recordsOf(new SaleId(id)).orderCounts();
         return new SaleCancellationView(
                 cancellation.message(),
                 cancellation.requestedAt(),

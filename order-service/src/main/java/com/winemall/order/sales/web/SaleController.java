@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.SaleChanges;
@@ -107,7 +107,7 @@ class SaleController {
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
         var sale =
                 running.awaitUnits(
-                        new EventId(UUID.fromString(location.substring(LOCATION.length()))));
+                        new SaleId(UUID.fromString(location.substring(LOCATION.length()))));
         // Clients expect a new release to be SCHEDULED, and a new allocation to have its price.
         return sale.isRelease() && sale.missing() == 0 ? answer : created(sale);
     }
@@ -137,7 +137,7 @@ class SaleController {
     @Operation(summary = "Change a sale event")
     @PatchMapping("/{id}")
     SaleView change(@PathVariable UUID id, @Valid @RequestBody SalePatch body) {
-        return view(id, running.replan(new EventId(id), sale -> changed(sale, body)));
+        return view(id, running.replan(new SaleId(id), sale -> changed(sale, body)));
     }
 
     private SalePlan changed(Sale sale, SalePatch patch) {
@@ -168,39 +168,39 @@ class SaleController {
                                 view(
                                         id,
                                         running.writeOff(
-                                                new EventId(id), body.quantity(), body.reason()))));
+                                                new SaleId(id), body.quantity(), body.reason()))));
     }
 
     @Operation(summary = "Delete a sale event that no customer took part in")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(Caller caller, @PathVariable UUID id) {
-        views.done(id, running.delete(new EventId(id), caller.name()));
+        views.done(id, running.delete(new SaleId(id), caller.name()));
     }
 
     /// Waits a few seconds for product-service's answer.
     @Operation(summary = "Open a sale event now")
     @PostMapping("/{id}/open")
     SaleView open(@PathVariable UUID id) {
-        return view(id, running.open(new EventId(id)));
+        return view(id, running.open(new SaleId(id)));
     }
 
     @Operation(summary = "Close a sale event")
     @PostMapping("/{id}/close")
     SaleView close(@PathVariable UUID id) {
-        return view(id, running.close(new EventId(id)));
+        return view(id, running.close(new SaleId(id)));
     }
 
     @Operation(summary = "Pause a release")
     @PostMapping("/{id}/pause")
     SaleView pause(@PathVariable UUID id) {
-        return view(id, running.pause(new EventId(id)));
+        return view(id, running.pause(new SaleId(id)));
     }
 
     @Operation(summary = "Resume a release")
     @PostMapping("/{id}/resume")
     SaleView resume(@PathVariable UUID id) {
-        return view(id, running.resume(new EventId(id)));
+        return view(id, running.resume(new SaleId(id)));
     }
 
     private SaleView view(UUID id, Optional<Outcome> result) {

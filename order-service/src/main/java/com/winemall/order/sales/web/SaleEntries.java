@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.Attempt;
 import com.winemall.firstcome.BatchedEntry;
 import com.winemall.firstcome.EntryApi;
@@ -123,7 +123,7 @@ class SaleEntries implements EntryApi<EnterSale> {
     }
 
     private List<Decision> enterRelease(UUID poolId, List<EnterSale> entries) {
-        var attempts = entering.handleAll(new EventId(poolId), entries).iterator();
+        var attempts = entering.handleAll(new SaleId(poolId), entries).iterator();
         return entries.stream()
                 .map(entry -> decision(entry, attempts.next().orElse(null)))
                 .toList();

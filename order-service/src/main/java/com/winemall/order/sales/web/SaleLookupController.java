@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Sale;
@@ -86,7 +86,7 @@ class SaleLookupController {
     /// @param lottery how long before an opening the lottery takes entries
     /// @param calledOff the merchant's message, if the sale was cancelled
     record SaleLookup(
-            EventId id,
+            SaleId id,
             boolean release,
             String name,
             ProductId productId,

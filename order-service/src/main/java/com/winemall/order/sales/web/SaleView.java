@@ -2,7 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.PoolState;
 import com.winemall.firstcome.PoolView;
 import com.winemall.order.sales.core.Safeguards;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param now the server's time, for countdowns on clients whose clock is wrong
 @Schema(name = "EventView")
 record SaleView(
-        EventId id,
+        SaleId id,
         @Nullable SaleKind kind,
         @JsonUnwrapped SalePlan plan,
         Status status,

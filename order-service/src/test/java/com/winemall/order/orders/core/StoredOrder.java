@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
@@ -175,7 +175,7 @@ public final class StoredOrder {
                                         ? OrderOrigin.QUEUE
                                         : OrderOrigin.ADMISSION,
                                 whenOutOfStock,
-                                new EventId(new UUID(0, 5)),
+                                new SaleId(new UUID(0, 5)),
                                 null),
                         TIMES,
                         NOON));

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.AllocationEnding;
 import com.winemall.contracts.order.QueueEvent.AllocationOffered;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class ListRulesTest {
 
     private static final Leftover FOR_A_RELEASE =
-            new Leftover(Leftover.Destination.RELEASE, new EventId(new UUID(1, 2)));
+            new Leftover(Leftover.Destination.RELEASE, new SaleId(new UUID(1, 2)));
     private static final Leftover FOR_STAFF = new Leftover(Leftover.Destination.STAFF, null);
 
     private final StoredSale stored = open(ALLOCATION);

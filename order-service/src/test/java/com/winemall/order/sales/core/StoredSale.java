@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -46,7 +46,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     static final Instant END = NOON.plusSeconds(3_600);
     static final long PRICE = 29_000;
-    static final EventId ID = new EventId(new UUID(1, 1));
+    static final SaleId ID = new SaleId(new UUID(1, 1));
     static final ProductId WINE = new ProductId(new UUID(2, 1));
     static final CustomerId KIM = new CustomerId(new UUID(3, 1));
     static final CustomerId LEE = new CustomerId(new UUID(3, 2));
@@ -305,7 +305,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     @Override
-    public SaleStatus statusOf(EventId other) {
+    public SaleStatus statusOf(SaleId other) {
         return transferTarget;
     }
 
@@ -335,7 +335,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     @Override
-    public void prepare(EventId release) {
+    public void prepare(SaleId release) {
         pool.add("prepared");
     }
 
@@ -345,34 +345,34 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     @Override
-    public void grow(EventId release, int moreUnits) {
+    public void grow(SaleId release, int moreUnits) {
         pool.add("grown by " + moreUnits);
     }
 
     @Override
-    public boolean shrink(EventId release, int fewerUnits) {
+    public boolean shrink(SaleId release, int fewerUnits) {
         return !isPoolClosed
                 && sale.plan().quantity() - fewerUnits >= takenFromPool
                 && pool.add("shrunk by " + fewerUnits);
     }
 
     @Override
-    public int taken(EventId release) {
+    public int taken(SaleId release) {
         return takenFromPool;
     }
 
     @Override
-    public boolean closeAt(EventId release, Instant end) {
+    public boolean closeAt(SaleId release, Instant end) {
         return !isPoolClosed && pool.add("closes at " + end);
     }
 
     @Override
-    public void close(EventId release) {
+    public void close(SaleId release) {
         pool.add("closed");
     }
 
     @Override
-    public boolean isPaused(EventId release) {
+    public boolean isPaused(SaleId release) {
         return isPoolPaused;
     }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Sale;
@@ -174,7 +174,7 @@ class OneSaleMigrationIT {
                         .param(name)
                         .query(UUID.class)
                         .single();
-        return sales.find(new EventId(id)).orElseThrow();
+        return sales.find(new SaleId(id)).orElseThrow();
     }
 
     private FluentConfiguration migrations() {

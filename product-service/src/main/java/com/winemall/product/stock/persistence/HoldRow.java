@@ -5,7 +5,7 @@ import static com.winemall.starter.jdbc.Rows.instant;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -80,7 +80,7 @@ record HoldRow(
                 new ProductId(row.getObject("product_id", UUID.class)),
                 new CommandId(row.getString("command_id")),
                 customer == null ? null : new CustomerId(customer),
-                event == null ? null : new EventId(event),
+                event == null ? null : new SaleId(event),
                 row.getInt("quantity"),
                 name == null ? null : LocalizedText.of(name, row.getString("name_ko")),
                 row.getLong("unit_price"),

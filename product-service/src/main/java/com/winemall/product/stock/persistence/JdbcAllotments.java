@@ -5,7 +5,7 @@ import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.Allotment;
 import com.winemall.product.stock.Allotment.State;
@@ -35,7 +35,7 @@ class JdbcAllotments {
     }
 
     /// The caller must have locked the stock.
-    List<Allotment> of(Set<EventId> events) {
+    List<Allotment> of(Set<SaleId> events) {
         if (events.isEmpty()) {
             return List.of();
         }
@@ -43,7 +43,7 @@ class JdbcAllotments {
                         "select "
                                 + COLUMNS
                                 + " from stock_allotment where event_id = any(:events::uuid[])")
-                .param("events", texts(events, EventId::value))
+                .param("events", texts(events, SaleId::value))
                 .query(JdbcAllotments::allotment)
                 .list();
     }
@@ -88,7 +88,7 @@ class JdbcAllotments {
 
     private static Allotment allotment(ResultSet row, int number) throws SQLException {
         return new Allotment(
-                new EventId(row.getObject("event_id", UUID.class)),
+                new SaleId(row.getObject("event_id", UUID.class)),
                 new CommandId(row.getString("command_id")),
                 state(row));
     }

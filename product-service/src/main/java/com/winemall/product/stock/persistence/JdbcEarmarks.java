@@ -3,7 +3,7 @@ package com.winemall.product.stock.persistence;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.Earmark;
 import com.winemall.product.stock.Stock;
@@ -32,7 +32,7 @@ class JdbcEarmarks {
                 .param("products", texts(stocks, Stock::productId))
                 .query((row, _) ->
                         new Earmark(
-                                new EventId(row.getObject("event_id", UUID.class)),
+                                new SaleId(row.getObject("event_id", UUID.class)),
                                 new ProductId(row.getObject("product_id", UUID.class)),
                                 new CommandId(row.getString("command_id")),
                                 row.getInt("version"),
@@ -66,7 +66,7 @@ class JdbcEarmarks {
                 .update();
     }
 
-    void delete(EventId event) {
+    void delete(SaleId event) {
         jdbc.sql("delete from stock_earmark where event_id = :event")
                 .param("event", event.value())
                 .update();

@@ -5,7 +5,7 @@ import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -46,7 +46,7 @@ class JdbcStocks implements Stocks {
 
     @Override
     public StockBatch load(
-            Set<ProductId> products, Set<OrderId> orders, Set<EventId> events, Instant now) {
+            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> events, Instant now) {
         List<Stock> stocks = lockStocks(products, events);
         List<Hold> expired = holds.endOverdue(stocks, now);
         var withQueue = stocks.stream().filter(stock -> stock.waiting() > 0).toList();
@@ -56,7 +56,7 @@ class JdbcStocks implements Stocks {
                     stock -> stock.loadQueue(heads.getOrDefault(stock.productId(), List.of())));
         }
         List<Hold> ofOrders = holds.of(orders);
-        Set<EventId> concerned = new HashSet<>(events);
+        Set<SaleId> concerned = new HashSet<>(events);
         Stream.concat(ofOrders.stream(), expired.stream())
                 .flatMap(hold -> Stream.ofNullable(hold.eventId()))
                 .forEach(concerned::add);
@@ -64,7 +64,7 @@ class JdbcStocks implements Stocks {
                 now, stocks, allotments.of(concerned), earmarks.of(stocks), ofOrders, expired);
     }
 
-    private List<Stock> lockStocks(Set<ProductId> products, Set<EventId> events) {
+    private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> events) {
         return jdbc.sql(
                         """
                         select s.product_id, p.title, p.title_ko, p.pack_size, p.price,
@@ -87,7 +87,7 @@ class JdbcStocks implements Stocks {
                         for update of s
                         """)
                 .param("products", texts(products, ProductId::value))
-                .param("events", texts(events, EventId::value))
+                .param("events", texts(events, SaleId::value))
                 .query(JdbcStocks::stock)
                 .list();
     }

@@ -1,6 +1,6 @@
 package com.winemall.product.stock.web;
 
-import com.winemall.contracts.EventId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.stock.CorrectStockHandler;
@@ -93,7 +93,7 @@ class StockController {
         }
         return receiving
                 .handleFor(
-                        new EventId(receipt.eventId()),
+                        new SaleId(receipt.eventId()),
                         product,
                         receipt.quantity(),
                         receipt.reference())

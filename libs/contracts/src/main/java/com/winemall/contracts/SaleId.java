@@ -3,8 +3,8 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.UUID;
 
-/// Identifies a sale event.
-public record EventId(@JsonValue UUID value) implements Id<EventId> {
+/// Identifies a sale, which is a release or an allocation.
+public record SaleId(@JsonValue UUID value) implements Id<SaleId> {
 
     @Override
     public String toString() {
