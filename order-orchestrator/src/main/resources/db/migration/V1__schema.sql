@@ -1,0 +1,156 @@
+-- The tables of order-orchestrator, grouped by the module that owns them.
+
+-- Sagas ------------------------------------------------------------------------------------------
+
+-- One row for each order. What operators search for and what the timer needs are columns, and the
+-- rest is in data.
+create table saga (
+    order_id           uuid        not null,
+    customer_id        uuid        not null,
+    definition_version integer     not null, -- a saga ends with the steps that it began with
+    state              text        not null,
+    due_at             timestamptz,          -- when the timer acts; null if the saga only waits
+    attempts           integer     not null, -- of the pending command
+    reason             text,                 -- why the order is cancelled
+    paused             boolean     not null,
+    order_version      bigint      not null,
+    version            bigint      not null,
+    order_placed       jsonb       not null, -- what was ordered; it never changes
+    data               jsonb       not null,
+    created_at         timestamptz not null,
+    updated_at         timestamptz not null,
+    ended_at           timestamptz,
+
+    constraint saga_pkey primary key (order_id)
+);
+
+-- A saga that is under way has a due_at or is paused, so these two indexes count the open sagas
+-- without reading the others.
+create index saga_due_at on saga (due_at) where due_at is not null;
+create index saga_paused on saga (order_id) where paused;
+
+-- These find the sagas that have ended in the last hour, and those that have changed since the last
+-- audit. Rows are written in the order of time, so BRIN indexes suffice, and updates stay heap-only.
+create index saga_ended_at on saga using brin (ended_at)
+    with (pages_per_range = 32, autosummarize = on);
+create index saga_updated_at on saga using brin (updated_at)
+    with (pages_per_range = 32, autosummarize = on);
+
+-- One row for each thing that happened, for the customer's timeline and the operator's page. It is
+-- written together with its saga, and has no foreign key, which would cost a lookup for each row.
+create table saga_log (
+    id           bigint      generated always as identity,
+    order_id     uuid        not null,
+    at           timestamptz not null,
+    kind         text        not null,
+    state        text        not null,
+    step         text,
+    direction    text,
+    command_id   text,
+    attempt      integer,
+    reason       text,
+    note         text,
+    actor        text,
+    message_type text,
+    message      jsonb,      -- without addresses, because it is kept after its customer has left
+
+    constraint saga_log_pkey primary key (order_id, id)
+);
+
+-- What stays of a saga that ended long ago, and of its log: enough to show the order's timeline, to
+-- recognise late messages, and to cancel or refund the order (ADR 70). A saga is here or in saga.
+create table archived_saga (
+    order_id           uuid        not null,
+    customer_id        uuid        not null,
+    definition_version integer     not null,
+    state              text        not null,
+    reason             text,
+    order_version      bigint      not null,
+    version            bigint      not null,
+    order_placed       jsonb       not null,
+    data               jsonb       not null,
+    created_at         timestamptz not null,
+    updated_at         timestamptz not null,
+    ended_at           timestamptz not null,
+    -- An array of the log entries from which the timeline is made, with the field names of saga_log.
+    timeline           jsonb       not null,
+
+    constraint archived_saga_pk primary key (order_id)
+);
+
+insert into version_guard (migration, description, query)
+values ('95', 'archived sagas', 'select from archived_saga');
+
+-- Replies whose sagas were not visible when they arrived. They wait here, so that the poll goes on.
+create table early_reply (
+    order_id    uuid        not null,
+    message_id  text        not null,
+    sent_at     timestamptz not null, -- the time that it has waited is counted from here
+    traceparent text,
+    type        text        not null,
+    reply       jsonb       not null,
+
+    constraint early_reply_pkey primary key (order_id, message_id)
+);
+
+-- Repairs ----------------------------------------------------------------------------------------
+
+-- Orders that Kafka has announced, and whose sagas this database has lost. Kafka keeps its records
+-- only for some days, so the event is copied here until a repair has made the saga again.
+create table lost_saga (
+    order_id     uuid  not null,
+    order_placed jsonb not null,
+
+    constraint lost_saga_pkey primary key (order_id)
+);
+
+-- The audit --------------------------------------------------------------------------------------
+
+-- The last audit of the whole shop, and when the next one is due. The instance that moves due_at on
+-- runs the audit; if that instance dies, the audit becomes due again.
+create table shop_audit (
+    id            boolean     not null default true,
+    due_at        timestamptz not null,
+    ran_at        timestamptz, -- null before the first audit
+    checked_until timestamptz, -- all earlier changes have been checked; if null, all is checked next
+
+    constraint shop_audit_pk primary key (id),
+    constraint shop_audit_is_one_row check (id)
+);
+
+-- The first audit waits, because the other services are only just starting.
+insert into shop_audit (due_at) values (clock_timestamp() + interval '1 minute');
+
+-- The result of each rule in the last audit.
+create table shop_audit_check (
+    position integer not null,
+    name     text    not null,
+    holds    boolean not null,
+    detail   text    not null,
+
+    constraint shop_audit_check_pk primary key (position)
+);
+
+-- One row for each violation of a rule, from the audit that finds it to the one that no longer does.
+-- The row is kept afterwards, because it records what operators have decided.
+create table audit_finding (
+    id              uuid        not null,
+    rule            text        not null,
+    subject         text        not null, -- the id of the order, wine or sale that it is about
+    detail          text        not null,
+    found_at        timestamptz not null,
+    acknowledged_at timestamptz,
+    acknowledged_by text,
+    reason          text,
+    repaired_at     timestamptz,          -- of the last repair that was run
+    repaired_by     text,
+    repair          text,
+    resolved_at     timestamptz,
+
+    constraint audit_finding_pkey primary key (id),
+    constraint audit_finding_acknowledged_with_a_reason
+        check (num_nulls(acknowledged_at, acknowledged_by, reason) in (0, 3))
+);
+
+create unique index audit_finding_unresolved on audit_finding (rule, subject)
+    where resolved_at is null;
