@@ -1,0 +1,383 @@
+-- The tables of product-service, by the module that writes them.
+
+create extension if not exists pg_trgm;
+create extension if not exists fuzzystrmatch;
+
+-- Module catalogue
+
+-- Whether the words of a producer's name are part of the wine's name, as in "Château Margaux".
+create function names_producer(name text, producer text) returns boolean
+    language sql immutable
+    return strpos(' ' || lower(name) || ' ', ' ' || lower(producer) || ' ') > 0;
+
+-- The title by which pages, orders, mails and files name a wine: "Gaja Barbaresco 2019, 6 × 1.5 L".
+-- It always contains the producer and the name, but does not repeat what they share: "Bodegas Muga"
+-- and "Muga Rosado" give "Bodegas Muga Rosado". A name that has its year does not get it twice, and
+-- one bottle of 750 ml has no size.
+create function wine_title(producer text, name text, vintage integer, bottle_ml integer, pack_size integer)
+    returns text
+    language sql immutable
+    return case when producer is null or names_producer(name, producer) then name
+                else replace(regexp_replace(producer || E'\n' || name, '(^| )(.+)\n\2( |$)', '\1\2\3', 'i'),
+                             E'\n', ' ') end
+        || case when vintage is null or strpos(name, vintage::text) > 0 then ''
+                else ' ' || vintage::text end
+        || case when bottle_ml = 750 and pack_size = 1 then ''
+                else ', ' || case when pack_size > 1 then pack_size::text || ' × ' else '' end
+                          || case when bottle_ml < 1000 then bottle_ml::text || ' ml'
+                                  else trim_scale(bottle_ml / 1000.0)::text || ' L' end end;
+
+-- A wine. Another vintage, size or number of bottles is another product, with its own price and stock.
+create table product (
+    id                  uuid        primary key,
+    name                text        not null,
+    name_ko             text,
+    producer            text        not null,
+    producer_ko         text,
+    type                text        not null,
+    country             text        not null,
+    region              text        not null,
+    grapes              text[]      not null,
+    vintage             integer,
+    non_vintage         boolean     not null default false, -- a blend of several years
+    bottle_ml           integer     not null default 750,
+    pack_size           integer     not null default 1,
+    lwin                text,
+    sku                 text, -- the merchant's own number
+    barcode             text, -- not unique, because vintages often share one
+    abv                 numeric(4, 2) not null,
+    abv_unknown         boolean     not null default false,
+    price               bigint      not null,
+    description         text,
+    description_ko      text,
+    tasting_note        text,
+    tasting_note_ko     text,
+    pairings            text[]      not null default '{}', -- foods, as the merchant entered them
+    scores              jsonb       not null default '[]', -- [{"critic", "points", "outOf"}]
+    reorder_point       integer,
+    reorder_quantity    integer,
+    advertised          boolean     not null default false,
+    ad_manager_email    text,
+    stock_manager_email text,
+    created_at          timestamptz not null,
+    updated_at          timestamptz not null,
+    title               text        not null generated always as (
+        wine_title(producer, name, vintage, bottle_ml, pack_size)) stored,
+    title_ko            text        not null generated always as (
+        wine_title(case when (name_ko is null) <> (producer_ko is null) and names_producer(name, producer)
+                        then null else coalesce(producer_ko, producer) end,
+                   coalesce(name_ko, name), vintage, bottle_ml, pack_size)) stored,
+    -- The pack size that the other services know. They assume single bottles until they are told otherwise.
+    announced_pack_size integer     not null default 1,
+    pack_size_version   bigint      not null default 0,
+    -- The module search writes the remaining columns. Their texts have no accents and no capitals.
+    search_text         text        not null,
+    search_description  text        not null default '',
+    sort_name           text collate "C" not null default '',
+    sort_name_ko        text collate "C" not null default '',
+    indexed_at          timestamptz,
+    terms_at            timestamptz,
+    searchable_at       timestamptz, -- the updated_at for which they and search_term were written
+    constraint product_price_is_positive check (price > 0),
+    constraint product_bottle_has_a_size check (bottle_ml > 0),
+    constraint product_pack_has_bottles check (pack_size > 0),
+    constraint product_type_is_known
+        check (type in ('RED', 'WHITE', 'ROSE', 'SPARKLING', 'DESSERT', 'FORTIFIED'))
+);
+
+create unique index product_sku_is_unique on product (sku) where sku is not null;
+create index product_country on product (country);
+create index product_price on product (price);
+create index product_created_at on product (created_at, id);
+create index product_pack_size_to_announce on product (id) where pack_size <> announced_pack_size;
+
+-- A price that a product had until then. The present one is in product.
+create table former_price (
+    product_id  uuid        not null references product (id),
+    ended_at    timestamptz not null,
+    price       bigint      not null,
+    -- Whether the wine was on sale at this price for at least a day. A cut is shown only after such a
+    -- price, so that a mistyped one is not advertised.
+    established boolean     not null default false,
+    constraint former_price_ended_once primary key (product_id, ended_at)
+);
+
+-- The merchant's own photos. They are apart from product, so that lists never read their content.
+create table product_photo (
+    product_id uuid  primary key references product (id),
+    type       text  not null,
+    content    bytea not null,
+    hash       text  not null generated always as (encode(sha256(content), 'hex')) stored,
+    constraint product_photo_type_is_known check (type in ('image/jpeg', 'image/png'))
+);
+
+create table further_photo (
+    product_id uuid    not null references product (id) on delete cascade,
+    position   integer not null,
+    type       text    not null,
+    content    bytea   not null,
+    hash       text    not null generated always as (encode(sha256(content), 'hex')) stored,
+    constraint further_photo_once primary key (product_id, position),
+    constraint further_photo_follows_the_first check (position > 0),
+    constraint further_photo_type_is_known check (type in ('image/jpeg', 'image/png'))
+);
+
+create view every_photo as
+select product_id, 0 as position, type, content, hash from product_photo
+union all
+select product_id, position, type, content, hash from further_photo;
+
+-- Module vocabulary
+
+-- The terms that the merchant has added to the built-in lists, or has translated differently.
+create table own_term (
+    id     uuid primary key,
+    kind   text   not null,
+    en     text   not null,
+    ko     text   not null,
+    others text[] not null,
+    under  text, -- the English name of the larger region, or of the same grape's usual name
+    constraint own_term_kind_is_known check (kind in ('COUNTRY', 'REGION', 'GRAPE', 'FOOD', 'CRITIC'))
+);
+
+-- Module search
+
+create index product_search on product using gin (search_text gin_trgm_ops);
+create index product_search_description on product using gin (search_description gin_trgm_ops);
+create index product_sort_name on product (sort_name, id);
+create index product_to_index on product (id) where indexed_at is distinct from updated_at;
+create index product_without_terms on product (id) where terms_at is distinct from updated_at;
+create index product_not_searchable on product (id) where searchable_at is distinct from updated_at;
+
+-- A word or a few words without blanks: in small letters as spelled, in capitals as pronounced.
+create table search_term (
+    product_id uuid             not null references product (id),
+    term       text collate "C" not null,
+    weight     smallint         not null, -- higher for the name than for a grape
+    constraint search_term_once primary key (product_id, term)
+);
+
+create index search_term_products on search_term (term);
+create index search_term_length on search_term (length(term), term);
+
+-- Module imports
+
+-- An import of a list of wines (ADR 64). Only the newest ones are kept.
+create table product_import (
+    id         uuid        primary key,
+    status     text        not null,
+    -- Rows that add or change a wine and are still in product_import_batch, or were when it was cancelled.
+    waiting    integer     not null,
+    created    integer     not null default 0,
+    changed    integer     not null default 0,
+    unchanged  integer     not null,
+    left_out   integer     not null,
+    -- The rows that have faults or warnings.
+    remarks    jsonb       not null,
+    started_at timestamptz not null,
+    ended_at   timestamptz,
+    constraint product_import_status_is_known check (status in ('RUNNING', 'DONE', 'CANCELLED'))
+);
+
+create unique index product_import_one_runs on product_import (status) where status = 'RUNNING';
+
+-- Rows that are still to be stored. The transaction that stores them deletes their batch.
+create table product_import_batch (
+    import_id uuid    not null references product_import (id),
+    number    integer not null,
+    steps     jsonb   not null,
+    constraint product_import_batch_pkey primary key (import_id, number)
+);
+
+-- Module stock
+
+-- The units of a product. A transaction locks this row before it changes the row, or a hold, an
+-- allotment or an earmark of the product. Rows are locked in the order of their ids.
+create table stock (
+    product_id uuid    primary key references product (id),
+    on_hand    integer not null,
+    held       integer not null default 0,
+    waiting    integer not null default 0, -- orders in the queue
+    line_seq   bigint  not null default 0, -- the last place in the queue that was given out
+    -- Units that were free when the queue began. They stay for sale; later ones go to the queue.
+    open_units integer not null default 0,
+    for_sale   boolean not null default true, -- if false, new orders get no units
+    on_sale_at timestamptz, -- when the wine was last put on sale; null if it has never been off sale
+    version    bigint  not null default 0, -- of the product's last event in product.events
+    constraint stock_held_within_on_hand check (held >= 0 and held <= on_hand),
+    constraint stock_waiting_not_negative check (waiting >= 0),
+    constraint stock_open_units_not_negative check (open_units >= 0)
+);
+
+-- What one order has done to one product's stock. Rows are never deleted: an ended one is the
+-- tombstone that refuses a late reservation, and all of them together are the history of `held`.
+-- There is no reference to product, for an order may ask for one that does not exist.
+create table stock_hold (
+    order_id           uuid        not null,
+    product_id         uuid        not null,
+    customer_id        uuid,       -- unknown when the release came first
+    event_id           uuid,       -- the sale from whose allotment the units were drawn
+    command_id         text        not null,
+    quantity           integer     not null,
+    state              text        not null,
+    name               text,       -- of the product at that moment
+    name_ko            text,
+    unit_price         bigint,     -- of the product at that moment
+    expires_at         timestamptz,
+    line_seq           bigint,     -- the place in the queue
+    wait_until         timestamptz,
+    hold_when_served   bigint,     -- milliseconds the units are held once it is its turn
+    announced_position integer,
+    reason             text,       -- of a refusal
+    available          integer,    -- at the time of a refusal
+    -- Units that a paid order has given up: they are for sale again, or written off.
+    given_back         integer     not null default 0,
+    written_off        integer     not null default 0,
+    -- Whether the order was sent or collected, and the version of the order that says so.
+    sent               boolean     not null default false,
+    order_version      bigint      not null default 0,
+    created_at         timestamptz not null,
+    updated_at         timestamptz not null,
+    constraint stock_hold_once_per_order_and_product primary key (order_id, product_id),
+    constraint stock_hold_quantity_is_positive check (quantity > 0),
+    constraint stock_hold_gives_back_what_it_has
+        check (given_back >= 0 and written_off >= 0 and given_back + written_off <= quantity),
+    constraint stock_hold_state_is_known
+        check (state in ('HELD', 'WAITING', 'REFUSED', 'COMMITTED', 'RELEASED', 'EXPIRED',
+                         'RETURNED')),
+    constraint stock_hold_held_has_an_end check (state <> 'HELD' or expires_at is not null),
+    constraint stock_hold_waiting_has_a_place check (state <> 'WAITING' or line_seq is not null)
+);
+
+create index stock_hold_held on stock_hold (product_id, expires_at) where state = 'HELD';
+create index stock_hold_line on stock_hold (product_id, line_seq) where state = 'WAITING';
+create index stock_hold_of_event on stock_hold (event_id) where event_id is not null;
+create index stock_hold_to_send on stock_hold (product_id) where state = 'COMMITTED' and not sent;
+
+-- Every change of on_hand, which is the sum of its movements.
+create table stock_movement (
+    id         bigint generated always as identity primary key,
+    product_id uuid        not null references product (id),
+    kind       text        not null,
+    quantity   integer     not null, -- what on_hand changed by
+    reference  text        not null, -- the receipt's, or the order's id
+    reason     text,                 -- of a correction: units were counted wrong, broken or found
+    at         timestamptz not null,
+    constraint stock_movement_once_per_reference unique (product_id, kind, reference),
+    constraint stock_movement_kind_is_known
+        check (kind in ('INITIAL', 'RECEIVED', 'SOLD', 'RETURNED', 'CORRECTED')),
+    constraint stock_movement_has_its_direction
+        check (case kind
+                   when 'SOLD' then quantity < 0
+                   when 'INITIAL' then quantity >= 0
+                   when 'CORRECTED' then quantity <> 0 and reason is not null
+                   else quantity > 0
+               end)
+);
+
+-- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
+-- next to nothing.
+create index stock_hold_updated_at on stock_hold using brin (updated_at)
+    with (pages_per_range = 32, autosummarize = on);
+create index stock_movement_at on stock_movement using brin (at)
+    with (pages_per_range = 32, autosummarize = on);
+
+-- It then adds up what orders have bought of each product that has changed.
+create index stock_hold_sold on stock_hold (product_id) where state in ('COMMITTED', 'RETURNED');
+
+-- The one allotment that each sale has or had, and its requests that were refused. Rows are never
+-- deleted, so that a repeated command gets its earlier answer.
+create table stock_allotment (
+    event_id    uuid        not null,
+    command_id  text        not null, -- what asked for it; for FORGONE, what gave it back
+    state       text        not null,
+    product_id  uuid,                 -- of OPEN and RETURNED, as price and rest
+    quantity    integer,              -- asked for; unknown of FORGONE
+    price       bigint,
+    rest        integer,              -- what no order has drawn; of RETURNED, what went back
+    available   integer,              -- at the time of a refusal
+    -- Units that an open sale has given up: back in the stock, or written off. quantity is without them.
+    given_back  integer     not null default 0,
+    written_off integer     not null default 0,
+    created_at  timestamptz not null,
+    updated_at  timestamptz not null,
+    constraint stock_allotment_once_per_command primary key (event_id, command_id),
+    constraint stock_allotment_state_is_known
+        check (state in ('OPEN', 'RETURNED', 'REFUSED', 'FORGONE')),
+    constraint stock_allotment_quantity_is_positive
+        check (quantity >= 0 and given_back >= 0 and written_off >= 0 and quantity + given_back + written_off > 0),
+    constraint stock_allotment_price_is_positive check (price > 0),
+    constraint stock_allotment_has_its_units
+        check (state not in ('OPEN', 'RETURNED')
+               or product_id is not null and quantity is not null and price is not null
+                  and rest is not null and rest between 0 and quantity)
+);
+
+create unique index stock_allotment_once_per_event on stock_allotment (event_id)
+    where state <> 'REFUSED';
+create index stock_allotment_open on stock_allotment (product_id) where state = 'OPEN';
+
+-- Units that are set aside for a sale event and not in its allotment yet. They count as held. Rows
+-- change under the lock of the product's stock row, and are deleted when the event ends.
+create table stock_earmark (
+    event_id   uuid    primary key,
+    product_id uuid    not null references stock (product_id),
+    command_id text    not null,
+    version    integer not null, -- of the event's plan
+    wanted     integer not null, -- 0 once the event has its allotment
+    units      integer not null, -- more than wanted if more were received for the event
+    behind     bigint  not null, -- queued orders up to this line_seq get missing units first
+    constraint stock_earmark_is_not_negative check (wanted >= 0 and units >= 0)
+);
+
+create index stock_earmark_product on stock_earmark (product_id);
+
+-- Module replenishment
+
+-- What the factory was asked for. Of one product there is at most one request under way, whatever
+-- the demand.
+create table replenishment (
+    id         uuid        primary key,
+    product_id uuid        not null references product (id),
+    quantity   integer     not null,
+    delivered  integer     not null default 0,
+    status     text        not null,
+    attempts   integer     not null default 0, -- calls made to the factory
+    last_error text,
+    next_attempt_at timestamptz not null default now(), -- when an open request is next sent
+    created_at timestamptz not null,
+    updated_at timestamptz not null,
+    constraint replenishment_quantity_is_positive check (quantity > 0),
+    constraint replenishment_status_is_known
+        check (status in ('OPEN', 'ORDERED', 'FULFILLED', 'FAILED')),
+    constraint replenishment_is_fulfilled_when_delivered
+        check ((status = 'FULFILLED') = (delivered >= quantity))
+);
+
+create unique index replenishment_one_under_way on replenishment (product_id)
+    where status in ('OPEN', 'ORDERED');
+create index replenishment_due on replenishment (next_attempt_at) where status = 'OPEN';
+create index replenishment_product on replenishment (product_id, id);
+
+-- What the factory brought, once for each name it gave a delivery.
+create table factory_delivery (
+    id               text        primary key,
+    product_id       uuid        not null references product (id),
+    quantity         integer     not null,
+    replenishment_id uuid        references replenishment (id), -- absent if it was not requested
+    at               timestamptz not null,
+    constraint factory_delivery_quantity_is_positive check (quantity > 0)
+);
+
+create index factory_delivery_replenishment on factory_delivery (replenishment_id);
+
+-- Module advertisement
+
+-- Advertised products whose ad manager was told to stop, and not yet to go on.
+create table ad_suspension (
+    product_id   uuid        primary key references product (id),
+    suspended_at timestamptz not null,
+    back_since   timestamptz -- since when it can be had again without a break; absent while it cannot
+);
+
+create index ad_suspension_back_since on ad_suspension (back_since);
