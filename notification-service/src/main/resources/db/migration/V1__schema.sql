@@ -1,0 +1,305 @@
+-- The tables of notification-service, grouped by the module that writes them.
+
+-- Module customer
+
+-- The recipients of mails, copied from user-service's events. The row of a customer who has left
+-- stays without personal data, so that a late event cannot bring the customer back.
+create table customer (
+    id                     uuid    not null,
+    version                bigint  not null,
+    email                  text,
+    name                   text,
+    locale                 text,
+    has_left               boolean not null,
+    groups                 uuid[]  not null default '{}',
+    -- The account was imported, and its owner has not claimed it.
+    unclaimed              boolean not null default false,
+    -- The customer signed up with this address and has not confirmed it, so it may be a stranger's.
+    unconfirmed            boolean not null default false,
+    -- Since when the customer consents to advertising. It is null if they do not.
+    advertising_consent_at timestamptz,
+    unsubscribe_token      text,
+    -- When the customer is next reminded of that consent.
+    consent_renewal_at     timestamptz,
+    constraint customer_pk primary key (id),
+    constraint customer_who_left_is_forgotten check (
+        case when has_left
+             then num_nonnulls(email, name, locale) = 0
+             else num_nonnulls(email, name, locale) = 3
+        end)
+);
+
+create index customer_email on customer (lower(email));
+create index customer_consent_renewal on customer (consent_renewal_at)
+    where consent_renewal_at is not null;
+-- This index is empty while the audit holds, so the audit need not read the table.
+create index customer_left_with_address on customer (id) where has_left and email is not null;
+
+-- Module mail
+
+-- One row for each mail. A customer's address and language are looked up when the mail is sent.
+-- The pages are kept half empty, so that setting handed_at touches no index.
+create table mail (
+    id           uuid        not null,
+    kind         text        not null,
+    cause        text        not null,
+    -- The service that reported the cause, and its version of the cause.
+    told_by      text,
+    told_version bigint,
+    customer_id  uuid,
+    address      text,
+    -- The MailContent, which has the variables of the template.
+    facts        json        not null,
+    status       text        not null,
+    -- The rank of a MailPriority. The lowest number is sent first.
+    priority     integer     not null default 0,
+    -- The next attempt of a PENDING mail, or the end of the lease of one that is SENDING.
+    due_at       timestamptz not null,
+    -- A reminder is withdrawn at this time, or earlier if its cause is settled.
+    expires_at   timestamptz,
+    claim        uuid,
+    -- When the call to the provider began. From then on the provider may have sent the mail.
+    handed_at    timestamptz,
+    attempts     integer     not null default 0,
+    last_error   text,
+    language     text,
+    subject      text,
+    message_id   text,
+    sent_count   integer     not null default 0,
+    sent_at      timestamptz,
+    -- When the first attempt was due.
+    asked_at     timestamptz not null,
+    created_at   timestamptz not null,
+    constraint mail_pk primary key (id),
+    constraint mail_once_for_cause_and_addressee
+        unique nulls not distinct (cause, kind, customer_id, address),
+    constraint mail_told_by_and_version check (num_nulls(told_by, told_version) <> 1),
+    constraint mail_has_one_addressee check (num_nonnulls(customer_id, address) = 1),
+    constraint mail_status_known check (
+        status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'SENT', 'FAILED', 'IN_DOUBT',
+                   'WITHDRAWN', 'SUPPRESSED', 'RECIPIENT_LEFT')),
+    -- A mail in doubt may keep its claim, so that an instance that was only slow can store its result.
+    constraint mail_under_way_is_claimed check (
+        case status
+            when 'SENDING' then claim is not null
+            when 'IN_DOUBT' then true
+            else claim is null
+        end),
+    constraint mail_in_doubt_was_handed_over check (status <> 'IN_DOUBT' or handed_at is not null),
+    constraint mail_sent_has_message_id check (status <> 'SENT' or message_id is not null),
+    constraint mail_suppressed_says_why check (status <> 'SUPPRESSED' or last_error is not null)
+) with (autovacuum_vacuum_scale_factor = 0.05, autovacuum_analyze_scale_factor = 0.05, fillfactor = 50);
+
+create index mail_due on mail (priority, due_at) where status in ('PENDING', 'SENDING');
+-- Few mails are being sent at any time, whereas mail_due also has the backlog and all reminders.
+create index mail_sending on mail (due_at) where status = 'SENDING';
+create index mail_at_rest on mail (status, id)
+    where status in ('WAITING_FOR_ADDRESS', 'FAILED', 'IN_DOUBT', 'RECIPIENT_LEFT');
+create index mail_customer on mail (customer_id, created_at);
+create index mail_address on mail (lower(address)) where address is not null;
+-- The audit reads these two indexes instead of the table.
+create index mail_sent_again on mail (id) where sent_count > 1;
+create index mail_without_reason on mail (id)
+    where status in ('FAILED', 'IN_DOUBT', 'SUPPRESSED') and last_error is null;
+
+-- The requests of staff to send a mail again, with what had become of the mail before.
+create table mail_resend (
+    id                  bigint generated always as identity,
+    mail_id             uuid        not null,
+    requested_by        text        not null,
+    requested_at        timestamptz not null,
+    previous_status     text        not null,
+    previous_attempts   integer     not null,
+    previous_message_id text,
+    previous_error      text,
+    constraint mail_resend_pk primary key (id),
+    constraint mail_resend_of_mail foreign key (mail_id) references mail (id)
+);
+
+create index mail_resend_mail on mail_resend (mail_id);
+
+-- The causes that need no reminder any more. They are kept for a while, because the message that
+-- settles a cause and the one that asks for its reminder arrive over two topics, in any order.
+create table settled_cause (
+    cause      text        not null,
+    settled_at timestamptz not null,
+    constraint settled_cause_pk primary key (cause)
+);
+
+create index settled_cause_age on settled_cause (settled_at);
+
+-- Module sending
+
+-- The rate limit that all instances share: the next time slot that is free.
+create table mail_pace (
+    id        boolean     not null default true,
+    next_turn timestamptz not null,
+    constraint mail_pace_pk primary key (id),
+    constraint mail_pace_is_one_row check (id)
+);
+
+insert into mail_pace (next_turn) values (clock_timestamp());
+
+-- The mails that MailAllowances has counted within a day. A row does not belong to a customer,
+-- because deleting an account must not reset it.
+create table mail_allowance (
+    holder bytea       not null, -- SHA-256 of a mailbox, or of a customer's id
+    mails  bigint      not null,
+    since  timestamptz not null,
+    constraint mail_allowance_pk primary key (holder)
+);
+
+create index mail_allowance_age on mail_allowance (since);
+
+-- Module bounce
+
+-- The addresses that get no mails, because of a permanent bounce or a complaint. The row stays when
+-- staff lift the suppression.
+create table mail_suppression (
+    id            uuid        not null,
+    address       text        not null,
+    cause         text        not null,
+    detail        text        not null, -- what the provider said
+    mail_id       uuid,                 -- which mail it was about, if the provider said so
+    since         timestamptz not null,
+    lifted_at     timestamptz,
+    lifted_by     text,
+    lifted_reason text,
+    constraint mail_suppression_pk primary key (id),
+    constraint mail_suppression_cause_known check (cause in ('BOUNCE', 'COMPLAINT')),
+    constraint mail_suppression_address_is_lower_case check (address = lower(address)),
+    constraint mail_suppression_is_lifted_or_not check (
+        num_nonnulls(lifted_at, lifted_by, lifted_reason) in (0, 3))
+);
+
+create unique index mail_suppression_once_in_force on mail_suppression (address)
+    where lifted_at is null;
+
+-- The messages of Amazon SNS that were handled, so that a replay cannot bring back a lifted
+-- suppression.
+create table sns_message (
+    id          text        not null,
+    received_at timestamptz not null,
+    constraint sns_message_pk primary key (id)
+);
+
+create index sns_message_age on sns_message (received_at);
+
+-- Module order
+
+-- The addresses of staff that get a mail for each order that is paid after they were added.
+create table new_order_recipient (
+    address text        not null, -- in lower case
+    since   timestamptz not null default now(),
+    constraint new_order_recipient_pkey primary key (address)
+);
+
+-- Module restock
+
+-- The last time that each product came back into stock; version 0 means that none is known. The row
+-- is also a lock: subscribing after a failed order shares it, and announcing a restock has it alone.
+create table restock (
+    product_id uuid   not null,
+    version    bigint not null,
+    name       text,
+    name_ko    text,
+    available  integer,
+    at         timestamptz,
+    constraint restock_pk primary key (product_id),
+    constraint restock_is_told_or_not check (
+        num_nonnulls(name, available, at) = case version when 0 then 0 else 3 end)
+);
+
+-- The customers who want to hear when a product is back, and those who have opted out. One row has
+-- either state, so that they cannot both be true.
+create table restock_subscription (
+    product_id  uuid        not null,
+    customer_id uuid        not null,
+    state       text        not null,
+    -- The time of the order that was out of stock. It is null if the customer asked for the notice.
+    lost_from   timestamptz,
+    lost_to     timestamptz,
+    since       timestamptz not null,
+    mails       integer     not null default 0,
+    constraint restock_subscription_pk primary key (product_id, customer_id),
+    constraint restock_subscription_state_known check (state in ('SUBSCRIBED', 'OPTED_OUT'))
+);
+
+create index restock_subscription_customer on restock_subscription (customer_id);
+
+-- Module reminder
+
+-- The releases whose customers may have to be reminded, or to be told of a cancellation. A row has
+-- what that mail needs even if the release is deleted, and goes when the release is over.
+create table watched_release (
+    id           uuid        not null,
+    name         text        not null,
+    product_id   uuid        not null,
+    last_opening timestamptz not null, -- when it opens to all customers
+    openings     json,
+    constraint watched_release_pk primary key (id)
+);
+
+-- The customers who have pressed "Remind me".
+create table release_reminder (
+    release_id  uuid        not null,
+    customer_id uuid        not null,
+    -- The time of the request, and the customer's grade then, decide which tier it is for.
+    since       timestamptz not null,
+    grade       text        not null,
+    -- The openings of the release at the time of the request.
+    openings    json,
+    constraint release_reminder_pk primary key (release_id, customer_id),
+    constraint release_reminder_of_release
+        foreign key (release_id) references watched_release (id) on delete cascade
+);
+
+create index release_reminder_customer on release_reminder (customer_id);
+
+-- Module announcement
+
+-- What the merchant tells customers who have agreed to advertising. Its mails are rows of mail with
+-- the cause '<id>/announcement'.
+create table announcement (
+    id            uuid        not null,
+    draft         json        not null, -- what the merchant has written and chosen
+    status        text        not null,
+    send_at       timestamptz,
+    stop_reason   text,
+    due_at        timestamptz,          -- the next step of the sending; null if there is none
+    content       json,                 -- of the mails that are written so far
+    written_until uuid,                 -- mails are written in the order of the customers' ids
+    all_written   boolean     not null,
+    recipients    integer     not null,
+    sent          integer     not null,
+    waiting       integer     not null,
+    changed_by    text        not null,
+    constraint announcement_pk primary key (id),
+    constraint announcement_status_known check (
+        status in ('DRAFT', 'SCHEDULED', 'SENDING', 'SENT', 'STOPPED')),
+    constraint announcement_has_its_time check ((status = 'DRAFT') = (send_at is null)),
+    constraint announcement_stopped_says_why check ((status = 'STOPPED') = (stop_reason is not null))
+);
+
+create index announcement_due on announcement (due_at) where due_at is not null;
+
+-- The sales whose times an announcement has named. A row goes when its sale is over.
+create table announced_sale (
+    id      uuid    not null,
+    content json    not null,           -- a mail with the sale as it was last seen
+    moves   integer not null default 0, -- how often its times have changed
+    checked boolean not null,           -- false if mails may have left since the last comparison
+    constraint announced_sale_pk primary key (id)
+);
+
+-- Module deadletters
+
+-- When the next mail about dead letters may be written. All instances share the one row.
+create table dead_letter_digest (
+    id     boolean     not null default true,
+    due_at timestamptz not null,
+    constraint dead_letter_digest_pk primary key (id),
+    constraint dead_letter_digest_is_one_row check (id)
+);
+
+insert into dead_letter_digest (due_at) values (clock_timestamp());
