@@ -10,9 +10,13 @@
 
   <artifactId>settings</artifactId>
   <name>settings</name>
-  <description>Stops an application that is given a setting it cannot use, and says what to change</description>
+  <description>The shop's settings and languages. Stops an application that is given a setting it cannot use</description>
 
   <dependencies>
+    <dependency>
+      <groupId>com.winemall</groupId>
+      <artifactId>contracts</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot</artifactId>

@@ -64,6 +64,13 @@ final class Schemas {
 
     /// A named schema: of an id, an enum, or a record inside messages.
     static ObjectNode ofPart(Class<?> type) {
+        if (type == LocalizedText.class) {
+            var schema = JSON.createObjectNode().put("type", "object");
+            schema.putArray("required").add("en");
+            schema.putObject("properties").set("en", ofValue(String.class));
+            schema.set("additionalProperties", ofValue(String.class));
+            return describedBy(type, schema);
+        }
         if (type.isEnum()) {
             var schema = JSON.createObjectNode().put("type", "string");
             var words = schema.putArray("enum");

@@ -85,7 +85,7 @@ final class Vocabulary {
             if (part.isRecord()) {
                 parts.add(part);
                 collectParts(part, parts);
-            } else if (part.isEnum()) {
+            } else if (part.isEnum() || part == LocalizedText.class) {
                 parts.add(part);
             }
         }

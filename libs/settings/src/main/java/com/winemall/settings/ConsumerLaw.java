@@ -1,5 +1,6 @@
 package com.winemall.settings;
 
+import com.winemall.contracts.Language;
 import java.time.Instant;
 import java.time.ZoneId;
 
@@ -25,6 +26,11 @@ public record ConsumerLaw(String country, ZoneId zone, int withdrawalDays) {
 
     public boolean isKorean() {
         return country.equals(KOREA);
+    }
+
+    /// The language of the seller's country, for texts whose reader is unknown.
+    public Language language() {
+        return Languages.ofCountry(country);
     }
 
     /// Until when wine can be given back that a customer got then. That day itself does not count.

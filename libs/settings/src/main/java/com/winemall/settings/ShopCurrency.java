@@ -1,5 +1,7 @@
 package com.winemall.settings;
 
+import java.text.DecimalFormatSymbols;
+import java.text.DecimalFormat;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.util.Currency;
@@ -8,7 +10,7 @@ import java.util.Locale;
 /// What customers pay with. All amounts are whole numbers of its minor unit, such as won or cents.
 public record ShopCurrency(Currency currency) {
 
-    private static final String WON = "KRW";
+    
 
     public ShopCurrency {
         if (currency.getDefaultFractionDigits() < 0) {
@@ -27,12 +29,13 @@ public record ShopCurrency(Currency currency) {
 
     /// An amount as customers of a language read it.
     public String format(long amount, Locale language) {
-        if (currency.getCurrencyCode().equals(WON)
-                && language.getLanguage().equals(Locale.KOREAN.getLanguage())) {
-            return String.format(language, "%,d원", amount);
-        }
+        var key = "money." + currency.getCurrencyCode();
+        var pattern = Messages.FORMATS.find(language, key);
         int digits = digits();
-        var format = NumberFormat.getCurrencyInstance(language);
+        var format =
+                pattern == null || pattern.isEmpty()
+                        ? NumberFormat.getCurrencyInstance(language)
+                        : new DecimalFormat(pattern, DecimalFormatSymbols.getInstance(language));
         format.setCurrency(currency);
         format.setMinimumFractionDigits(digits);
         format.setMaximumFractionDigits(digits);

@@ -1,0 +1,99 @@
+package com.winemall.settings;
+
+import static com.winemall.contracts.Language.ENGLISH;
+
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/// The languages of the shop: English, and each one that has a file such as
+/// `messages/formats_ko.properties` in this library.
+public final class Languages {
+
+    /// The language that the HTTP API promises where a request names none.
+    public static final Language DEFAULT = Language.KOREAN;
+
+    /// Browsers send far shorter headers. The limit bounds the work for one request.
+    private static final int HEADER_LENGTH_MAX = 500;
+
+    private static final List<Language> ALL =
+            Stream.concat(Stream.of(ENGLISH), translated()).toList();
+
+    private Languages() {}
+
+    /// English comes first, and the others follow in the order of their codes.
+    public static List<Language> all() {
+        return ALL;
+    }
+
+    /// Returns the language of the shop that has exactly this code.
+    public static Optional<Language> find(String code) {
+        return ALL.stream().filter(language -> language.code().equals(code)).findFirst();
+    }
+
+    /// Returns the language for a tag such as `ko-KR`, or English if the shop has none.
+    public static Language closestTo(String tag) {
+        return accepted(tag);
+    }
+
+    /// Returns the language that an `Accept-Language` header prefers, or else English.
+    public static Language accepted(@Nullable String header) {
+        return accepted(header, ALL);
+    }
+
+    /// Like [#accepted(String)], for a text that exists only in the offered languages.
+    public static Language accepted(@Nullable String header, Collection<Language> offered) {
+        var code = Locale.lookupTag(ranges(header), offered.stream().map(Language::code).toList());
+        return code == null ? ENGLISH : Language.of(code);
+    }
+
+    /// Writes a text in each language of the shop.
+    public static LocalizedText text(Function<Language, String> writer) {
+        return new LocalizedText(ALL.stream().collect(Collectors.toMap(it -> it, writer)));
+    }
+
+    /// Returns the language whose file lists this country, or else English.
+    static Language ofCountry(String country) {
+        return ALL.stream()
+                .filter(it -> Messages.FORMATS.get(it, "countries").contains(country))
+                .findFirst()
+                .orElse(ENGLISH);
+    }
+
+    /// A header that cannot be read states no preference, and is no reason to refuse a request.
+    private static List<Locale.LanguageRange> ranges(@Nullable String header) {
+        if (header == null || header.length() > HEADER_LENGTH_MAX) {
+            return List.of();
+        }
+        try {
+            return Locale.LanguageRange.parse(header);
+        } catch (IllegalArgumentException malformed) {
+            return List.of();
+        }
+    }
+
+    private static Stream<Language> translated() {
+        var files = new PathMatchingResourcePatternResolver(Languages.class.getClassLoader());
+        try {
+            return Stream.of(files.getResources("classpath*:messages/formats_*.properties"))
+                    .map(file -> Objects.requireNonNull(file.getFilename()))
+                    .map(name -> name.substring(name.indexOf('_') + 1, name.indexOf('.')))
+                    .distinct()
+                    .sorted()
+                    .map(suffix -> Language.of(suffix.replace('_', '-')));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package com.winemall.settings;
+
+import org.jspecify.annotations.Nullable;
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.springframework.context.support.ResourceBundleMessageSource;
+
+/// The texts of `messages/NAME.properties`, which is English, and of its translations such as
+/// `messages/NAME_ko.properties`. Each text is a [java.text.MessageFormat]. A text that is not
+/// translated is given in English.
+public final class Messages {
+
+    static final Messages FORMATS = named("formats");
+
+    private final ResourceBundleMessageSource source = new ResourceBundleMessageSource();
+
+    private Messages(String name) {
+        source.setBasename("messages/" + name);
+        source.setBundleClassLoader(Messages.class.getClassLoader());
+        source.setDefaultEncoding("UTF-8");
+        source.setFallbackToSystemLocale(false);
+        // Otherwise an apostrophe would be written differently in texts with and without arguments.
+        source.setAlwaysUseMessageFormat(true);
+    }
+
+    /// @param name is unique among all modules, because the services can share one class path
+    public static Messages named(String name) {
+        return new Messages(name);
+    }
+
+    /// @param arguments a [LocalizedText] among them is inserted in the same language
+    /// @throws org.springframework.context.NoSuchMessageException if the English file lacks the key
+    public String get(Language language, String key, Object... arguments) {
+        var values =
+                Stream.of(arguments)
+                        .map(it -> it instanceof LocalizedText text ? text.in(language) : it)
+                        .toArray();
+        return source.getMessage(key, values, language.locale());
+    }
+
+    public LocalizedText inAllLanguages(String key, Object... arguments) {
+        return Languages.text(language -> get(language, key, arguments));
+    }
+
+    public boolean has(String key) {
+        return find(Locale.ENGLISH, key) != null;
+    }
+
+    /// Returns the formatter for a text that is a pattern of [DateTimeFormatter].
+    public DateTimeFormatter datePattern(Language language, String key) {
+        return DateTimeFormatter.ofPattern(get(language, key), language.locale());
+    }
+
+    @Nullable String find(Locale locale, String key) {
+        return source.getMessage(key, null, null, locale);
+    }
+}
