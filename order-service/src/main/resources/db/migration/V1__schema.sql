@@ -13,7 +13,7 @@ create table customer_order (
     number               integer     not null default nextval('customer_order_number'),
     customer_id          uuid        not null,
     origin               text        not null default 'CHECKOUT', -- see OrderOrigin
-    event_id             uuid,       -- the sale from whose allotment it draws
+    sale_id              uuid,       -- the sale from whose allotment it draws
     replaces             uuid,       -- the order whose bottles it sends again
     placed_at            timestamptz not null,
     placed_by            uuid,       -- the member of staff who placed it for its customer
@@ -90,7 +90,7 @@ create table customer_order (
 
 create index customer_order_customer on customer_order (customer_id, id desc);
 create index customer_order_due_at on customer_order (due_at) where due_at is not null;
-create index customer_order_event on customer_order (event_id) where event_id is not null;
+create index customer_order_sale on customer_order (sale_id) where sale_id is not null;
 create index customer_order_replaces on customer_order (replaces) where replaces is not null;
 create index customer_order_box on customer_order (box_id) where box_id is not null;
 create index customer_order_in_doubt on customer_order (id) where in_doubt;
@@ -128,11 +128,11 @@ create trigger customer_order_numbers before insert on customer_order
     for each statement execute function lock_order_numbers();
 
 -- All that the SQL of sales may know about orders. The order of a wish that staff have granted draws
--- from the stock, so it has no event_id. An order that has ended keeps its units until its saga has
+-- from the stock, so it has no sale_id. An order that has ended keeps its units until its saga has
 -- ended, too, which clears due_at. written_off has the units that did not come back then, for
 -- example because they broke. The sale must not offer them again.
 create view sale_order as
-select id, event_id, customer_id, status, payment_due_at,
+select id, sale_id, customer_id, status, payment_due_at,
        status = 'PENDING' as is_undecided,
        status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING') as is_unpaid,
        status in ('SHIPPING', 'DELIVERED', 'COLLECTED') as has_left,
@@ -147,7 +147,7 @@ select id, event_id, customer_id, status, payment_due_at,
             else 0 end as written_off,
        units_kept
 from customer_order
-where event_id is not null or origin = 'WISH';
+where sale_id is not null or origin = 'WISH';
 
 -- The money of an order that its customer has tried to pay, and what is to be done next.
 create table payment (
@@ -419,10 +419,10 @@ create table sale (
     told                   integer     not null default 0,
     cancellation_due_at    timestamptz, -- null once the cancellation is finished
 
-    constraint sale_event_pkey primary key (id),
-    constraint sale_event_price_is_positive check (price > 0),
-    constraint sale_event_per_customer_is_positive check (per_customer > 0),
-    constraint sale_event_open_has_its_price
+    constraint sale_pkey primary key (id),
+    constraint sale_price_is_positive check (price > 0),
+    constraint sale_per_customer_is_positive check (per_customer > 0),
+    constraint sale_open_has_its_price
         check (status in ('SCHEDULED', 'ALLOTTING', 'RETURNING', 'CLOSED') or price is not null),
     -- A sale whose last bottles have broken has none left.
     constraint sale_has_had_units
@@ -485,14 +485,14 @@ create index allocation_log_customer on allocation_log (allocation_id, customer_
 -- How many more units the customers of a release would like. They are granted from what is left.
 create table wish (
     id          uuid        primary key,
-    event_id    uuid        not null references sale (id),
+    sale_id     uuid        not null references sale (id),
     customer_id uuid        not null,
     quantity    integer     not null,
     wished_at   timestamptz not null,
     granted     integer,
     order_id    uuid        references customer_order (id),
     considered  boolean     not null default false, -- it has had its turn at the leftover
-    constraint wish_once_per_customer unique (event_id, customer_id),
+    constraint wish_once_per_customer unique (sale_id, customer_id),
     constraint wish_once_per_order unique (order_id),
     constraint wish_is_positive check (quantity > 0),
     constraint wish_granted_is_within_it check (granted between 1 and quantity),
@@ -501,17 +501,17 @@ create table wish (
 
 -- What customers were told when they entered a release, for operators. It comes from order.entries
 -- and may lack results; pool and place are what counts.
-create table event_entry (
+create table sale_entry (
     id          uuid        not null,
-    event_id    uuid        not null,
+    sale_id     uuid        not null,
     customer_id uuid        not null,
     outcome     text        not null,
     order_id    uuid,
     number      bigint,
     decided_at  timestamptz not null,
-    constraint event_entry_pk primary key (event_id, id),
+    constraint sale_entry_pk primary key (sale_id, id),
     -- Customers who press a button again and again do not fill the disk.
-    constraint event_entry_once unique nulls not distinct (event_id, customer_id, outcome, order_id)
+    constraint sale_entry_once unique nulls not distinct (sale_id, customer_id, outcome, order_id)
 );
 
 -- Staff look up what became of one customer's entries.
@@ -520,7 +520,7 @@ create index place_person on place (person);
 -- What the orders of a reviewed release are compared by. Each value is a hash that includes the sale.
 create table order_review (
     order_id      uuid        primary key references customer_order,
-    event_id      uuid        not null,
+    sale_id       uuid        not null,
     customer_id   uuid        not null,
     mailbox       text,
     phone         text,
@@ -535,7 +535,7 @@ create table order_review (
 );
 
 create index order_review_due on order_review (due_at) where due_at is not null;
-create index order_review_event on order_review (event_id);
+create index order_review_sale on order_review (sale_id);
 
 -- Module payments
 
@@ -575,9 +575,9 @@ create table holiday_plan (
     open_at    timestamptz,
     message_ko text        not null,
     message_en text        not null,
-    constraint shop_closure_pkey primary key (id),
-    constraint shop_closure_is_one check (id),
-    constraint shop_closure_ends_later check (open_at > closed_at)
+    constraint holiday_plan_pkey primary key (id),
+    constraint holiday_plan_is_one check (id),
+    constraint holiday_plan_ends_later check (open_at > closed_at)
 );
 
 insert into holiday_plan (message_ko, message_en) values ('', '');

@@ -50,7 +50,7 @@ class TableOwnersTest {
                             "wish",
                             "allocation_share",
                             "allocation_log",
-                            "event_entry",
+                            "sale_entry",
                             "order_review",
                             "pool",
                             "pool_second",

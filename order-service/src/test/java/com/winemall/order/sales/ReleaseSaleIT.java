@@ -781,7 +781,7 @@ class ReleaseSaleIT {
         merchant.awaitStored(event, "SETTLED");
         var path = "/api/events/" + event + "/cancellation";
         var cancelled =
-                jdbc.sql("select count(cancel_reason) from customer_order where event_id = :id")
+                jdbc.sql("select count(cancel_reason) from customer_order where sale_id = :id")
                         .param("id", event.value());
         // The second step fails at its last statement, as if the process had died before the
         // commit.

@@ -15,7 +15,7 @@ class OrderAudit {
     AuditChanges changes() {
         return new AuditChanges(
                 """
-                select unnest(array[id, event_id, box_id])
+                select unnest(array[id, sale_id, box_id])
                 from customer_order
                 where updated_at >= :since
                 union all

@@ -61,7 +61,7 @@ class Participations {
                                false as removed, coalesce(wish.quantity, 0) as wished,
                                coalesce(wish.granted, 0) as granted
                         from sale event
-                        left join wish on wish.event_id = event.id and customer_id = :customer
+                        left join wish on wish.sale_id = event.id and customer_id = :customer
                         where kind = 'RELEASE' and event.id = any(:events::uuid[])
                            or event.id in (select id from sale
                                            where kind = 'RELEASE' and opens_at <= :now and price is not null
@@ -130,7 +130,7 @@ class Participations {
         Map<UUID, List<Attempt>> attempts = new HashMap<>();
         jdbc.sql(
                         """
-                        select pool_id as event_id, arrived_at as at,
+                        select pool_id as sale_id, arrived_at as at,
                                case when state = 'WAITING' then 'WAITING'
                                     when code = 'unserved' or ended_at >= ends_at then 'NOT_SERVED'
                                     else 'LEFT'
@@ -146,15 +146,15 @@ class Participations {
                         join sale on sale.id = pool_id
                         where person = :customer and state in ('WAITING', 'LEFT')
                         union all
-                        select event_id, decided_at, outcome, null,
+                        select sale_id, decided_at, outcome, null,
                                (select admitted_at
                                 from place
-                                where outcome = 'SOLD_OUT' and pool_id = event_id
+                                where outcome = 'SOLD_OUT' and pool_id = sale_id
                                   and number is not null and admitted_at <= decided_at
                                 order by number desc
                                 limit 1)
-                        from event_entry
-                        where event_id = any(array(select id from sale where deleted_at is null))
+                        from sale_entry
+                        where sale_id = any(array(select id from sale where deleted_at is null))
                           and customer_id = :customer
                           and outcome in ('SOLD_OUT', 'ALREADY_ENTERED', 'INELIGIBLE',
                                           'EVENT_NOT_OPEN', 'EVENT_CLOSED')
@@ -164,7 +164,7 @@ class Participations {
                 .query(row -> {
                     var result = Result.valueOf(row.getString("result"));
                     attempts.computeIfAbsent(
-                                    row.getObject("event_id", UUID.class), _ -> new ArrayList<>())
+                                    row.getObject("sale_id", UUID.class), _ -> new ArrayList<>())
                             .add(
                                     new Attempt(
                                             result,
@@ -178,18 +178,18 @@ class Participations {
     }
 
     /// Groups the customer's orders by their sale. An order for a wish that staff granted has no
-    /// `event_id`, so its sale is taken from the wish.
+    /// `sale_id`, so its sale is taken from the wish.
     private Map<UUID, List<OrderView>> orders(CustomerId customer) {
         var events =
                 jdbc
                         .sql(
                                 """
                                 select customer_order.id,
-                                       coalesce(customer_order.event_id, wish.event_id) as event_id
+                                       coalesce(customer_order.sale_id, wish.sale_id) as sale_id
                                 from customer_order
                                 left join wish on wish.order_id = customer_order.id
                                 where customer_order.customer_id = :customer
-                                  and coalesce(customer_order.event_id, wish.event_id) is not null
+                                  and coalesce(customer_order.sale_id, wish.sale_id) is not null
                                 order by placed_at desc
                                 limit 100
                                 """)
@@ -197,7 +197,7 @@ class Participations {
                         .query((row, _) ->
                                 Map.entry(
                                         new OrderId(row.getObject("id", UUID.class)),
-                                        row.getObject("event_id", UUID.class)))
+                                        row.getObject("sale_id", UUID.class)))
                         .list()
                         .stream()
                         .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));

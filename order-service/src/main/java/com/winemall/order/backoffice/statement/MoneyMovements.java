@@ -57,7 +57,7 @@ public class MoneyMovements {
     /// One statement reads an order with its reductions, so that they fit together.
     private static final String PAID_ORDERS =
             """
-            select customer_order.id, customer_id, event_id, customer_order.status, lines, discount,
+            select customer_order.id, customer_id, sale_id, customer_order.status, lines, discount,
                    delivery_cost, vat_percent, captured_at, %s as paid, reference,
                    (thresholds ->> 'deliveryFreeFrom')::bigint > 0 as had_free_delivery,
                    (select jsonb_agg(jsonb_build_object('removed', removed, 'amount', amount,
@@ -90,7 +90,7 @@ public class MoneyMovements {
     /// @param days may be without limits only for a sale
     /// @param sale only the orders of this release or allocation; null for all orders
     public Ledger ledger(Days days, @Nullable SaleId sale) {
-        var condition = sale == null ? IN_DAYS : IN_DAYS + " and event_id = :sale";
+        var condition = sale == null ? IN_DAYS : IN_DAYS + " and sale_id = :sale";
         // An order that a coupon has made free moves no money, but its bottles are sold.
         var keys =
                 select(
@@ -121,7 +121,7 @@ public class MoneyMovements {
     }
 
     private static PaidOrder paidOrder(ResultSet row) throws SQLException {
-        var sale = row.getObject("event_id", UUID.class);
+        var sale = row.getObject("sale_id", UUID.class);
         var lines = listOf(row.getString("lines"), LineItem[].class);
         // The lines of older orders do not have their shares of the discount.
         long unshared =

@@ -27,7 +27,7 @@ class JdbcOrderList implements OrderList {
             """
             (id = :text::uuid
              or customer_id = :text::uuid
-             or event_id = :text::uuid
+             or sale_id = :text::uuid
              or lines @> ('[{"productId":"' || :text::text || '"}]')::jsonb)
             """;
 

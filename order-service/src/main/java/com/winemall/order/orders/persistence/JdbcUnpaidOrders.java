@@ -64,7 +64,7 @@ class JdbcUnpaidOrders implements UnpaidOrders {
                                                            where order_id = customer_order.id
                                                              and captured_at is not null)) as lapsed
                             from customer_order
-                            where customer_id = any(:customers::uuid[]) and event_id is null)
+                            where customer_id = any(:customers::uuid[]) and sale_id is null)
                         select customer_id,
                                coalesce(sum(bottles) filter (where unpaid), 0) as bottles,
                                (array_agg(updated_at order by updated_at desc)
@@ -102,7 +102,7 @@ class JdbcUnpaidOrders implements UnpaidOrders {
                         where customer_id = any(:customers::uuid[])
                           and status in ('PENDING', 'RESERVED')
                           and when_out_of_stock = 'RESERVE'
-                          and event_id is null
+                          and sale_id is null
                         group by customer_id, product
                         """)
                 .param("customers", texts(customers, CustomerId::value))

@@ -67,7 +67,7 @@ final class OrderRows {
                                     "text",
                                     it -> convert(it.checkout().placedBy(), Order.Staff::name)),
                             column("origin", "text", Order::origin),
-                            column("event_id", "uuid", Order::eventId),
+                            column("sale_id", "uuid", Order::eventId),
                             column("replaces", "uuid", Order::replaces),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
@@ -242,7 +242,7 @@ final class OrderRows {
                 new Order.Terms(
                         OrderOrigin.valueOf(row.getString("origin")),
                         WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
-                        convert(row.getObject("event_id", UUID.class), SaleId::new),
+                        convert(row.getObject("sale_id", UUID.class), SaleId::new),
                         convert(
                                 row.getObject("reservation_seconds", Long.class),
                                 Duration::ofSeconds)),

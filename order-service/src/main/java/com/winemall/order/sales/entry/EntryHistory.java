@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 
-/// The table `event_entry`, and the customers who hold units of a release.
+/// The table `sale_entry`, and the customers who hold units of a release.
 @Repository
 public class EntryHistory {
 
@@ -37,18 +37,18 @@ public class EntryHistory {
     void add(List<EntryDecided> results) {
         jdbc.sql(
                         """
-                        insert into event_entry (
-                            id, event_id, customer_id, outcome, order_id, number, decided_at)
-                        select id, event_id, customer_id, outcome, order_id, number, decided_at
+                        insert into sale_entry (
+                            id, sale_id, customer_id, outcome, order_id, number, decided_at)
+                        select id, sale_id, customer_id, outcome, order_id, number, decided_at
                         from unnest(
                                  :ids::uuid[], :events::uuid[], :customers::uuid[],
                                  :outcomes::text[], :orders::uuid[], :numbers::bigint[],
                                  :times::timestamptz[])
-                             as result (id, event_id, customer_id, outcome, order_id, number,
+                             as result (id, sale_id, customer_id, outcome, order_id, number,
                                         decided_at)
                         where not exists (select from sale
-                                          where sale.id = event_id and sale.ends_at < now() - :kept::interval)
-                        on conflict on constraint event_entry_once do nothing
+                                          where sale.id = sale_id and sale.ends_at < now() - :kept::interval)
+                        on conflict on constraint sale_entry_once do nothing
                         """)
                 .param("ids", texts(results, _ -> ids.next()))
                 .param("events", texts(results, EntryDecided::eventId))
@@ -68,8 +68,8 @@ public class EntryHistory {
         return jdbc.sql(
                         """
                         select id, customer_id, outcome, order_id, number, decided_at as at
-                        from event_entry
-                        where event_id = :event
+                        from sale_entry
+                        where sale_id = :event
                           and (:outcome::text is null or outcome = :outcome)
                           and (:after::uuid is null or id < :after::uuid)
                         order by id desc
@@ -89,8 +89,8 @@ public class EntryHistory {
         return jdbc.sql(
                         """
                         select count(*)
-                        from event_entry
-                        where event_id = :event
+                        from sale_entry
+                        where sale_id = :event
                           and (:outcome::text is null or outcome = :outcome)
                         """)
                 .param("event", event.value())
@@ -147,11 +147,11 @@ public class EntryHistory {
             deleted =
                     jdbc.sql(
                                     """
-                                    delete from event_entry
+                                    delete from sale_entry
                                     where ctid = any(array(
                                         select entry.ctid
                                         from sale
-                                        join event_entry entry on entry.event_id = sale.id
+                                        join sale_entry entry on entry.sale_id = sale.id
                                         where sale.ends_at < now() - :kept::interval
                                         limit :max))
                                     """)

@@ -69,12 +69,12 @@ class AllocationInvariants {
         return new Invariant(
                 "the log of an allocation has every order of it",
                 """
-                select sale_order.id || ' of ' || event_id || ' is not in the log'
-                from sale_order join sale on sale.id = event_id
+                select sale_order.id || ' of ' || sale_id || ' is not in the log'
+                from sale_order join sale on sale.id = sale_id
                 where kind = 'ALLOCATION'
-                  and (:all or event_id = any(:ids::uuid[]))
+                  and (:all or sale_id = any(:ids::uuid[]))
                   and not exists (select from allocation_log
-                                  where order_id = sale_order.id and allocation_id = event_id
+                                  where order_id = sale_order.id and allocation_id = sale_id
                                     and customer_id = sale_order.customer_id)
                 """);
     }

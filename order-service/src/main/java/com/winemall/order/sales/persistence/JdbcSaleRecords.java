@@ -22,8 +22,8 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
     private static final String ORDERS =
             """
             from sale_order
-            where id in (select id from sale_order where event_id = :id
-                         union select order_id from wish where event_id = :id)
+            where id in (select id from sale_order where sale_id = :id
+                         union select order_id from wish where sale_id = :id)
             """;
 
     @Override
@@ -42,7 +42,7 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
                 """
                 select exists (select from place where pool_id = :id)
                     or exists (select from lot where pool_id = :id and state <> 'LEFT')
-                    or exists (select from sale_order where event_id = :id)
+                    or exists (select from sale_order where sale_id = :id)
                 """);
     }
 
@@ -88,7 +88,7 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
     @Override
     public boolean hasUndecidedOrders() {
         return isTrue(
-                "select exists (select from sale_order where event_id = :id and is_undecided)");
+                "select exists (select from sale_order where sale_id = :id and is_undecided)");
     }
 
     @Override
@@ -124,9 +124,9 @@ record JdbcSaleRecords(SaleId id, JdbcClient jdbc, JdbcAllocations allocations, 
                     select coalesce(sum(case when has_units then coalesce(units_kept, wish.granted)
                                                  else written_off end), 0)
                     from wish join sale_order on sale_order.id = wish.order_id
-                    where wish.event_id = :id))::integer as free,
+                    where wish.sale_id = :id))::integer as free,
                exists (select from sale_order
-                       where event_id = :id
+                       where sale_id = :id
                          and (is_unpaid or is_ended and has_units)) as may_grow
         from pool where pool_id = :id
         """)

@@ -27,8 +27,9 @@ class JdbcWishes implements Wishes {
 
     private static final String OF_RELEASE =
             """
-            select id, event_id, customer_id, quantity, wished_at, granted, order_id from wish
-            where event_id = :release
+            select id, sale_id as event_id, customer_id, quantity, wished_at, granted, order_id
+            from wish
+            where sale_id = :release
             """;
     private static final RowMapper<Wish> ROW = new SimplePropertyRowMapper<>(Wish.class);
     private static final SqlTable<Wish> DECIDED =
@@ -55,7 +56,7 @@ class JdbcWishes implements Wishes {
                         """
                         select exists (
                             select from sale_order
-                            where event_id = :release and customer_id = :customer and not is_ended)
+                            where sale_id = :release and customer_id = :customer and not is_ended)
                         """)
                 .param("release", release.value())
                 .param("customer", customer.value())
@@ -68,7 +69,7 @@ class JdbcWishes implements Wishes {
         int changed =
                 jdbc.sql(
                                 """
-                                insert into wish (id, event_id, customer_id, quantity, wished_at)
+                                insert into wish (id, sale_id, customer_id, quantity, wished_at)
                                 values (:id, :release, :customer, :quantity, :at)
                                 on conflict on constraint wish_once_per_customer
                                 do update set quantity = excluded.quantity where wish.order_id is null
@@ -87,7 +88,7 @@ class JdbcWishes implements Wishes {
         jdbc.sql(
                         """
                         delete from wish
-                        where event_id = :release and customer_id = :customer and order_id is null
+                        where sale_id = :release and customer_id = :customer and order_id is null
                         """)
                 .param("release", release.value())
                 .param("customer", customer.value())
@@ -139,7 +140,7 @@ class JdbcWishes implements Wishes {
                         """
                         and order_id is null and not considered
                         and exists (select from sale_order
-                                    where sale_order.event_id = wish.event_id
+                                    where sale_order.sale_id = wish.sale_id
                                       and sale_order.customer_id = wish.customer_id and not is_ended)
                         order by id
                         limit :max
@@ -153,7 +154,7 @@ class JdbcWishes implements Wishes {
     /// Selects the wishes of a release without those of customers who have deleted their accounts.
     private JdbcClient.StatementSpec ofPresentCustomers(SaleId release, String conditions) {
         var customers =
-                jdbc.sql("select customer_id from wish where event_id = :release")
+                jdbc.sql("select customer_id from wish where sale_id = :release")
                         .param("release", release.value())
                         .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
                         .list();

@@ -48,8 +48,8 @@ class SaleInvariants {
                 union all
                 select sale.id || ': ' || sale_order.id || ' is ' || sale_order.status
                 from sale
-                cross join lateral (select id from sale_order where event_id = sale.id
-                                    union select order_id from wish where event_id = sale.id) as own
+                cross join lateral (select id from sale_order where sale_id = sale.id
+                                    union select order_id from wish where sale_id = sale.id) as own
                 join sale_order on sale_order.id = own.id
                 where cancelled_at is not null and cancellation_due_at is null
                   and not is_ended and not has_left
@@ -101,8 +101,8 @@ class SaleInvariants {
                 full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units,
                                   written_off
                            from sale_order
-                           where event_id in (select id from sale where kind = 'RELEASE')
-                             and (:all or event_id = any(:ids::uuid[])
+                           where sale_id in (select id from sale where kind = 'RELEASE')
+                             and (:all or sale_id = any(:ids::uuid[])
                                        or id = any(:ids::uuid[]))) as ordered
                     on ordered.id = place.reference
                 where not coalesce(

@@ -42,7 +42,7 @@ class Reviews implements OrderBatchListener, PayerListener {
             """
             from order_review one
             join order_review other
-              on other.event_id = one.event_id and other.customer_id <> one.customer_id
+              on other.sale_id = one.sale_id and other.customer_id <> one.customer_id
              and other.paid
              and (other.mailbox = one.mailbox or other.phone = one.phone
                   or other.address = one.address or other.card = one.card)
@@ -75,7 +75,7 @@ class Reviews implements OrderBatchListener, PayerListener {
         }
         jdbc.sql(
                         """
-                        insert into order_review (order_id, event_id, customer_id, mailbox, created_at)
+                        insert into order_review (order_id, sale_id, customer_id, mailbox, created_at)
                         values (:order, :event, :customer, :mailbox, :now)
                         on conflict (order_id) do update
                         set mailbox = excluded.mailbox, revision = order_review.revision + 1,
@@ -105,7 +105,7 @@ class Reviews implements OrderBatchListener, PayerListener {
         jdbc.sql(
                         """
                         insert into order_review as review
-                            (order_id, event_id, customer_id, phone, address, paid, due_at, created_at)
+                            (order_id, sale_id, customer_id, phone, address, paid, due_at, created_at)
                         select *, :now::timestamptz, :now::timestamptz
                         from unnest(:orders::uuid[], :events::uuid[], :customers::uuid[],
                                     :phones::text[], :addresses::text[], :paid)
@@ -152,7 +152,7 @@ class Reviews implements OrderBatchListener, PayerListener {
                                            order by due_at
                                            limit :max
                                            for update skip locked)
-                        returning order_id, event_id, card_is_known, revision
+                        returning order_id, sale_id, card_is_known, revision
                         """)
                 .param("now", utc(now))
                 .param("until", utc(until))
@@ -160,7 +160,7 @@ class Reviews implements OrderBatchListener, PayerListener {
                 .query((row, _) ->
                         new Due(
                                 new OrderId(row.getObject("order_id", UUID.class)),
-                                new SaleId(row.getObject("event_id", UUID.class)),
+                                new SaleId(row.getObject("sale_id", UUID.class)),
                                 row.getBoolean("card_is_known"),
                                 row.getLong("revision")))
                 .list();
@@ -216,7 +216,7 @@ class Reviews implements OrderBatchListener, PayerListener {
                         """
                         select order_id, mailbox, phone, address, card, cleared_by
                         from order_review
-                        where event_id = :event and (paid or card_is_known)
+                        where sale_id = :event and (paid or card_is_known)
                         order by order_id
                         """)
                 .param("event", event.value())

@@ -297,7 +297,7 @@ class SpreadsheetsIT {
                             values (?, 'Spring', gen_random_uuid(), 3, 3, false,
                                     '2007-01-10Z', '2007-01-10Z', '2007-01-11Z', 'CLOSED', 1, now())
                             returning id)
-                        update customer_order set event_id = (select id from release) where id = ?
+                        update customer_order set sale_id = (select id from release) where id = ?
                         """)
                 .params(release, ofRelease.value())
                 .update();
@@ -312,7 +312,7 @@ class SpreadsheetsIT {
             assertThat(month.number("/outsideSales/gross")).isEqualTo(Shop.TOTAL);
         } finally {
             // The audits of other tests would find a release without admissions.
-            jdbc.sql("update customer_order set event_id = null where event_id = ?")
+            jdbc.sql("update customer_order set sale_id = null where sale_id = ?")
                     .param(release)
                     .update();
             jdbc.sql("delete from sale where id = ?").param(release).update();

@@ -83,7 +83,7 @@ record YearOfOrders(String order, String customer, String release) {
                         "tracking_number",
                                 "case when not %s then 'T' || n end".formatted(IS_TO_PACK),
                         "packed_at", "null",
-                        "event_id", "case when n <= 20000 then '%s'::uuid end".formatted(release),
+                        "sale_id", "case when n <= 20000 then '%s'::uuid end".formatted(release),
                         "fulfilment",
                                 "jsonb_set(fulfilment, '{address,phone}', to_jsonb(%s))"
                                         .formatted(phone)));
@@ -115,10 +115,10 @@ record YearOfOrders(String order, String customer, String release) {
                        case when n <= 20000 then now() end, now(),
                        case when n > 20000 then 'unserved' end
                 from %2$s;
-                insert into event_entry (id, event_id, customer_id, outcome, decided_at)
+                insert into sale_entry (id, sale_id, customer_id, outcome, decided_at)
                 select gen_random_uuid(), '%1$s', copy_customer::uuid, outcome, now()
                 from %2$s, unnest(array['EVENT_NOT_OPEN', 'SOLD_OUT', 'EVENT_CLOSED']) as outcome;
-                analyze place, event_entry, withdrawal, returned_money
+                analyze place, sale_entry, withdrawal, returned_money
                 """
                         .formatted(release, copies(CUSTOMERS)));
     }
