@@ -69,11 +69,11 @@ class WireTest {
     void every_record_and_enum_is_part_of_a_message() {
         var said = Stream.concat(Vocabulary.messages().stream(), Vocabulary.parts().stream());
 
-        // Messages carry units and bottles as plain numbers.
-        var others = Stream.of(Topic.class, Units.class, Bottles.class);
+        // Messages carry units and bottles as plain numbers, and a language as its code.
+        var others = Stream.of(Topic.class, Units.class, Bottles.class, Language.class);
 
         assertThat(recordsAndEnums())
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(said, others).toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(said, others).distinct().toList());
     }
 
     @Test
@@ -137,7 +137,7 @@ class WireTest {
                 return files.map(file -> root.relativize(file).toString())
                         .filter(file -> file.endsWith(".class") && !file.contains("-info"))
                         .<Class<?>>map(file -> classOf(file))
-                        .filter(type -> type.isRecord() || type.isEnum())
+                        .filter(type -> type.isRecord() || type.isEnum() || type == LocalizedText.class)
                         .toList();
             }
         } catch (IOException | URISyntaxException e) {

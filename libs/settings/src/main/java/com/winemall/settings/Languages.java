@@ -1,5 +1,7 @@
 package com.winemall.settings;
 
+import org.springframework.util.StringUtils;
+import java.util.Comparator;
 import static com.winemall.contracts.Language.ENGLISH;
 
 import com.winemall.contracts.Language;
@@ -44,7 +46,7 @@ public final class Languages {
 
     /// Returns the language for a tag such as `ko-KR`, or English if the shop has none.
     public static Language closestTo(String tag) {
-        return accepted(tag);
+        return closest(tag, ALL).orElse(ENGLISH);
     }
 
     /// Returns the language that an `Accept-Language` header prefers, or else English.
@@ -54,8 +56,15 @@ public final class Languages {
 
     /// Like [#accepted(String)], for a text that exists only in the offered languages.
     public static Language accepted(@Nullable String header, Collection<Language> offered) {
-        var code = Locale.lookupTag(ranges(header), offered.stream().map(Language::code).toList());
-        return code == null ? ENGLISH : Language.of(code);
+        return preferred(header, offered).orElse(ENGLISH);
+    }
+
+    /// Returns empty if the header accepts none of the offered languages.
+    public static Optional<Language> preferred(@Nullable String header, Collection<Language> offered) {
+        return ranges(header).stream()
+                .filter(range -> range.getWeight() > 0)
+                .flatMap(range -> closest(range.getRange(), offered).stream())
+                .findFirst();
     }
 
     /// Writes a text in each language of the shop.
@@ -63,12 +72,24 @@ public final class Languages {
         return new LocalizedText(ALL.stream().collect(Collectors.toMap(it -> it, writer)));
     }
 
+    /// Returns the ISO 3166-1 codes of the countries that the language's file lists.
+    public static List<String> countriesOf(Language language) {
+        return List.of(StringUtils.tokenizeToStringArray(Messages.FORMATS.get(language, "countries"), ","));
+    }
+
     /// Returns the language whose file lists this country, or else English.
     static Language ofCountry(String country) {
         return ALL.stream()
-                .filter(it -> Messages.FORMATS.get(it, "countries").contains(country))
+                .filter(it -> countriesOf(it).contains(country))
                 .findFirst()
                 .orElse(ENGLISH);
+    }
+
+    private static Optional<Language> closest(String tag, Collection<Language> offered) {
+        var subtags = tag.toLowerCase(Locale.ROOT) + "-";
+        return offered.stream()
+                .filter(it -> subtags.startsWith(it.code().toLowerCase(Locale.ROOT) + "-"))
+                .max(Comparator.comparingInt(it -> it.code().length()));
     }
 
     /// A header that cannot be read states no preference, and is no reason to refuse a request.
@@ -78,7 +99,7 @@ public final class Languages {
         }
         try {
             return Locale.LanguageRange.parse(header);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             return List.of();
         }
     }

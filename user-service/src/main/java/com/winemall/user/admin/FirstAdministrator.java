@@ -1,12 +1,13 @@
 package com.winemall.user.admin;
 
+import com.winemall.settings.Languages;
+import com.winemall.contracts.Language;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.Language;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
@@ -95,7 +96,7 @@ class FirstAdministrator implements ApplicationRunner {
             var administrator =
                     registerMembers.handle(
                             new NewMember(
-                                    wanted.email(), NAME, hash, Language.KOREAN, Role.ADMIN, true));
+                                    wanted.email(), NAME, hash, Languages.DEFAULT, Role.ADMIN, true));
             log.atInfo()
                     .addKeyValue("customerId", administrator.id())
                     .log("first administrator registered");

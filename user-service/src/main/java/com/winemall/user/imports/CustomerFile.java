@@ -1,11 +1,13 @@
 package com.winemall.user.imports;
 
+import java.util.stream.Stream;
+import com.winemall.settings.Languages;
+import com.winemall.contracts.Language;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Language;
 import com.winemall.user.member.PersonName;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -189,11 +191,20 @@ final class CustomerFile {
     }
 
     private static @Nullable Language language(String text) {
-        return switch (text.toLowerCase(Locale.ROOT).split("[-_]", -1)[0]) {
-            case "ko", "kr", "korean", "한국어" -> Language.KOREAN;
-            case "en", "english", "영어" -> Language.ENGLISH;
-            default -> null;
-        };
+        var tag = text.replace('_', '-');
+        return Stream.of(tag, tag.split("-", -1)[0])
+                .flatMap(name -> Languages.all().stream().filter(it -> isCalled(it, name)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Files name a language by its code, by its name in any language, or by its country.
+    private static boolean isCalled(Language language, String name) {
+        return language.code().equalsIgnoreCase(name)
+                || Languages.countriesOf(language).contains(name.toUpperCase(Locale.ROOT))
+                || Languages.all().stream()
+                        .map(reader -> language.locale().getDisplayLanguage(reader.locale()))
+                        .anyMatch(name::equalsIgnoreCase);
     }
 
     /// Mailchimp puts each of its tags in quotation marks.

@@ -1,5 +1,8 @@
 package com.winemall.user.imports;
 
+import com.winemall.user.member.ShopLanguage;
+import com.winemall.settings.Languages;
+import com.winemall.contracts.Language;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
@@ -8,7 +11,6 @@ import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.group.CustomerGroups;
-import com.winemall.user.member.Language;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.constraints.Pattern;
 import java.time.Clock;
@@ -63,7 +65,7 @@ class CustomerImportController {
     @PostMapping(consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     ImportReport.ImportedCustomers importCustomers(
             @RequestParam(required = false) @Nullable String group,
-            @RequestParam(required = false) @Nullable @Pattern(regexp = "ko|en") String locale,
+            @RequestParam(required = false) @Nullable String locale,
             @RequestParam(defaultValue = "false") boolean dryRun,
             ColumnChoice choice,
             @RequestBody byte[] file) {
@@ -104,7 +106,9 @@ class CustomerImportController {
     }
 
     private Language language(@Nullable String locale) {
-        boolean isKorean = locale == null ? settings.get().law().isKorean() : locale.equals("ko");
-        return isKorean ? Language.KOREAN : Language.ENGLISH;
+        if (locale == null) {
+            return settings.get().law().language();
+        }
+        return Languages.find(locale).orElseThrow(() -> ProblemException.invalid("locale", ShopLanguage.MESSAGE));
     }
 }

@@ -1,7 +1,7 @@
 package com.winemall.user.imports;
 
+import com.winemall.contracts.Language;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Language;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package com.winemall.user.imports;
 
+import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.tokens.Role;
 import com.winemall.user.group.CustomerGroups;
@@ -7,7 +8,6 @@ import com.winemall.user.member.AdvertisingConsents;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
 import com.winemall.user.member.FormerMailboxes;
-import com.winemall.user.member.Language;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;

@@ -1,11 +1,12 @@
 package com.winemall.user.local;
 
+import com.winemall.settings.Languages;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Language;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
@@ -100,7 +101,7 @@ class LoadTestController {
                 new EmailAddress("customer-%d-%s@example.test".formatted(number, suffix)),
                 "Customer " + number,
                 passwordHash,
-                number % 2 == 0 ? Language.ENGLISH : Language.KOREAN,
+                Languages.all().get(number % Languages.all().size()),
                 Role.CUSTOMER,
                 true);
     }

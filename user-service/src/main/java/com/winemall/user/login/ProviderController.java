@@ -1,11 +1,12 @@
 package com.winemall.user.login;
 
+import com.winemall.user.member.ShopLanguage;
+import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.login.ProviderLinks.ProviderLink;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Language;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
@@ -192,7 +193,7 @@ class ProviderController {
     record ProviderSignUp(
             @NotNull @MailAddress String email,
             @NotNull @PersonName String name,
-            @NotNull Language locale,
+            @NotNull @ShopLanguage Language locale,
             @Nullable Boolean advertising) {}
 
     record AccountToLink(

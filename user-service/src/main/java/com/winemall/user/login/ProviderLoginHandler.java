@@ -1,12 +1,12 @@
 package com.winemall.user.login;
 
+import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Language;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.PasswordVerifier;

@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemException;
@@ -104,6 +105,6 @@ class ClaimAccountController {
             @NotNull Secret token,
             @NotNull @PasswordLength Secret password,
             @NotNull @PersonName String name,
-            @Nullable Language locale,
+            @Nullable @ShopLanguage Language locale,
             @Nullable Boolean advertising) {}
 }

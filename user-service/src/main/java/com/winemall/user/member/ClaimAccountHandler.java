@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import com.winemall.contracts.user.UserEvent.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;

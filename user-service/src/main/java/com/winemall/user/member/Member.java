@@ -1,5 +1,7 @@
 package com.winemall.user.member;
 
+import jakarta.persistence.Convert;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.AdvertisingDecision;
@@ -48,7 +50,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
     private String name;
     private String passwordHash;
 
-    @Enumerated(EnumType.STRING)
+    @Convert(converter = LanguageConverter.class)
     private Language locale;
 
     @Enumerated(EnumType.STRING)
@@ -319,7 +321,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
 
     /// @return whether a value changed
     public boolean changeProfile(String newName, Language newLocale) {
-        if (name.equals(newName) && locale == newLocale) {
+        if (name.equals(newName) && locale.equals(newLocale)) {
             return false;
         }
         name = newName;

@@ -1,5 +1,7 @@
 package com.winemall.user.member;
 
+import com.winemall.settings.Languages;
+import com.winemall.contracts.Language;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.secret.Secret;
@@ -279,12 +281,12 @@ class MemberController {
             @NotNull @MailAddress String email,
             @NotNull @PasswordLength Secret password,
             @NotNull @PersonName String name,
-            @Nullable Language locale,
+            @Nullable @ShopLanguage Language locale,
             @Nullable @Size(max = 1_000) String proof,
             @Nullable Boolean advertising) {
 
         Language language() {
-            return Objects.requireNonNullElse(locale, Language.KOREAN);
+            return Objects.requireNonNullElse(locale, Languages.DEFAULT);
         }
 
         /// Identifies a repeated request. The fingerprint is stored for days, so it must not reveal

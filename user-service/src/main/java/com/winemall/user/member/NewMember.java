@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
 
 /// A sign-up whose password is hashed.

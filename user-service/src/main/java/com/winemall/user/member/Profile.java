@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.Grade;

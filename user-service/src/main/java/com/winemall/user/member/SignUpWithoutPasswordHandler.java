@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
 import com.winemall.user.password.Passwords;
 import org.springframework.stereotype.Component;

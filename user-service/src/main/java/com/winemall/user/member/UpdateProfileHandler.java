@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
@@ -77,7 +78,7 @@ class UpdateProfileHandler {
     /// @param password the new one; needs the current one
     record UpdateProfile(
             @Nullable @PersonName String name,
-            @Nullable Language locale,
+            @Nullable @ShopLanguage Language locale,
             @Nullable @PasswordLength Secret password,
             @Nullable @PasswordLength(min = 1) Secret currentPassword)
             implements Patch {}

@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;

@@ -1,5 +1,6 @@
 package com.winemall.user.member;
 
+import com.winemall.contracts.Language;
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.anAddress;
 import static com.winemall.user.Api.bearer;
