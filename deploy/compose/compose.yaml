@@ -90,7 +90,7 @@ services:
     logging: *logging
     command: [postgres, -c, max_connections=200]
     environment:
-      POSTGRES_PASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env, or ./upgrade-env if .env is from an earlier version}
+      POSTGRES_PASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env}
       USERS_PASSWORD: ${WINEMALL_USERS_DATABASE_PASSWORD:?see README.md}
       PRODUCTS_PASSWORD: ${WINEMALL_PRODUCTS_DATABASE_PASSWORD:?see README.md}
       ORDERS_PASSWORD: ${WINEMALL_ORDERS_DATABASE_PASSWORD:?see README.md}

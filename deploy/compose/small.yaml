@@ -91,7 +91,7 @@ services:
       postgres: {condition: service_healthy}
     entrypoint: [backup, daily]
     environment:
-      PGPASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env, or ./upgrade-env if .env is from an earlier version}
+      PGPASSWORD: ${WINEMALL_SUPERUSER_DATABASE_PASSWORD:?run ./make-env}
       TZ: ${WINEMALL_SHOP_ZONE:-Asia/Seoul}
     volumes:
       - ./backup:/usr/local/bin/backup:ro

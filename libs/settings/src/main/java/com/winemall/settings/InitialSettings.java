@@ -48,8 +48,8 @@ public final class InitialSettings {
                         : merchant.name();
         return new ShopSettings(
                 0,
-                // Earlier versions did not start without the seller's particulars, so a shop that
-                // has them is one that already sells.
+                // A shop whose properties name the seller is set up without the console, so it
+                // does not wait to be opened there.
                 new Opening(
                         Objects.requireNonNullElse(shop.open(), merchant.missing(law).isEmpty())),
                 new Look(shop.name().isBlank() ? seller : shop.name(), null, null, null, null),

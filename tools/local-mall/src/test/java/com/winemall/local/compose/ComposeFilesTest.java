@@ -156,26 +156,6 @@ class ComposeFilesTest {
     }
 
     @Test
-    void an_env_file_with_the_former_names_works_after_its_upgrade() throws IOException {
-        Files.writeString(
-                env,
-                Files.readString(env)
-                        .replace("SUPERUSER_DATABASE_PASSWORD", "POSTGRES_PASSWORD")
-                        .replace("FIRSTCOME_RECEIPTKEY", "RECEIPT_KEY")
-                        .replace("ENCRYPTIONSECRET", "ENCRYPTION_SECRET")
-                        .replace("MAIL_UNSUBSCRIBE", "UNSUBSCRIBE")
-                        .replace("REPLENISHMENT_DELIVERIES", "DELIVERIES")
-                        .replace("SHOP_URL", "SHOP"));
-
-        script("upgrade-env");
-
-        var containers = containers(ONE_PROCESS);
-        assertThat(unknownVariables(containers)).isEmpty();
-        assertThat(containers.at("/shop/environment/WINEMALL_SHOP_URL").asString())
-                .isEqualTo("https://shop.example");
-    }
-
-    @Test
     void the_shop_runs_the_image_that_the_release_workflow_publishes() throws IOException {
         append(List.of("WINEMALL_TAG=1.1.0"));
         var workflow =
