@@ -2,7 +2,6 @@ package com.winemall.user.member;
 
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.signUpOf;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +16,6 @@ import com.winemall.tokens.AccountPeriod;
 import com.winemall.user.Api;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
-import java.io.IOException;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -273,21 +270,6 @@ class ConfirmEmailIT {
     }
 
     @Test
-    void a_mailbox_confirmed_before_the_migration_confirms_no_second_account() throws IOException {
-        var id = UUID.randomUUID();
-        var earlier = api.aMember("kim." + id + "@example.test");
-        jdbc.sql("update member set email_confirmed = true where id = :id")
-                .param("id", UUID.fromString(earlier.id()))
-                .update();
-        jdbc.sql(migration("V40__take_mailboxes_of_earlier_members")).update();
-
-        var second = api.aMember("Kim+2." + id + "@example.test");
-
-        assertThat(confirm(events.tokens(second.id()).getFirst()).outcome())
-                .isEqualTo("409 EMAIL_TAKEN");
-    }
-
-    @Test
     void the_link_is_sent_again_until_it_is_followed() {
         var member = api.aMember();
 
@@ -335,10 +317,6 @@ class ConfirmEmailIT {
 
     private static @Nullable Object emailVerified(String token) throws ParseException {
         return SignedJWT.parse(token).getJWTClaimsSet().getClaim("email_verified");
-    }
-
-    private static String migration(String name) throws IOException {
-        return new ClassPathResource("db/migration/" + name + ".sql").getContentAsString(UTF_8);
     }
 
     private Api.Answer sendAgain(Api.Account member) {

@@ -145,8 +145,7 @@ class SigningKeyStoreIT {
     private static JdbcClient freshDatabase() {
         var database =
                 new DriverManagerDataSource(Backends.get().freshDatabase(), "postgres", "postgres");
-        new ResourceDatabasePopulator(
-                        new ClassPathResource("db/migration/V2__create_signing_key.sql"))
+        new ResourceDatabasePopulator(new ClassPathResource("db/migration/V1__schema.sql"))
                 .execute(database);
         return JdbcClient.create(database);
     }

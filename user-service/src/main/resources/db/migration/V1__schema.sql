@@ -1,0 +1,299 @@
+-- The tables of user-service, grouped by the module that writes them.
+
+-- Module member
+
+-- The row is deleted when its member leaves.
+create table member (
+    id                     uuid primary key,
+    version                bigint      not null,
+    created_at             timestamptz not null,
+    name                   text        not null,
+    password_hash          text        not null,
+    locale                 text        not null,
+    grade                  text        not null,
+    role                   text        not null default 'CUSTOMER',
+    administrator          boolean     not null default false,
+
+    email                  text        not null,
+    -- Addresses are compared by this, so that one address is one member however it is written.
+    email_key              text        not null generated always as (lower(email collate "C")) stored,
+    email_confirmed        boolean     not null default true,
+    -- The confirmed address without its tag: one mailbox confirms one account.
+    confirmed_mailbox      text,
+    -- When an address was first confirmed.
+    confirmed_at           timestamptz,
+
+    -- No birth date is stored.
+    adult                  boolean     not null default false,
+    -- HMAC of what the agency calls the person. It is the same for all accounts of one person.
+    identity_hash          bytea,
+    -- If a person has had several accounts, each counts in the sales and campaigns that open in its period.
+    period_from            timestamptz,
+    period_until           timestamptz,
+
+    -- The groups are part of this row, because each event about the member carries them.
+    group_ids              uuid[]      not null default '{}',
+    note                   text,
+    imported_at            timestamptz,
+    unclaimed              boolean     not null default false,
+
+    -- The latest decision about advertising.
+    advertising_agreed     boolean,
+    advertising_decided_at timestamptz,
+    advertising_source     text,
+    unsubscribe_token      text,
+
+    blocked_at             timestamptz,
+    blocked_by             text, -- the name of the member of staff
+    block_reason           text,
+
+    constraint member_email_once unique (email_key),
+    constraint member_mailbox_once unique (confirmed_mailbox),
+    constraint member_email_fits_an_envelope check (char_length(email) between 3 and 254),
+    constraint member_name_has_a_length check (char_length(name) between 1 and 100),
+    constraint member_locale_is_known check (locale in ('ko', 'en')),
+    constraint member_grade_is_known check (grade in ('STANDARD', 'VIP')),
+    constraint member_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ADMIN')),
+    constraint member_advertising_decision_is_whole check (
+        num_nulls(advertising_agreed, advertising_decided_at, advertising_source, unsubscribe_token) in (0, 4)),
+    constraint member_block_is_whole check (num_nulls(blocked_at, blocked_by, block_reason) in (0, 3))
+);
+
+create index member_staff on member (id) where role <> 'CUSTOMER';
+create index member_identity_hash on member (identity_hash) where identity_hash is not null;
+create index member_groups on member using gin (group_ids) where group_ids <> '{}';
+create index member_blocked on member (id) where blocked_at is not null;
+create unique index member_unsubscribe_token_once on member (unsubscribe_token) where unsubscribe_token is not null;
+
+-- When the last event about each member was published. The audit compares the members that have changed
+-- with the copies of other services, also those that were deleted.
+create table member_change (
+    id         uuid primary key,
+    changed_at timestamptz not null
+);
+
+create index member_change_changed_at on member_change (changed_at);
+
+-- The mailboxes that accounts had before they were deleted or changed their address, so that leaving and
+-- joining again during a sale is noticed without an identification agency, too.
+create table former_mailbox (
+    mailbox_hash bytea primary key, -- an HMAC
+    left_at      timestamptz not null
+);
+
+-- Module account
+
+-- The challenges whose solutions have opened an account. A row stays until its challenge has expired.
+create table spent_challenge (
+    challenge text primary key,
+    spent_at  timestamptz not null
+);
+
+-- Module email
+
+-- The links in mails that confirm an address, reset a password or claim an account.
+create table email_token (
+    token_hash  bytea primary key, -- SHA-256; the token itself is not stored
+    customer_id uuid        not null references member (id) on delete cascade,
+    purpose     text        not null,
+    email       text        not null,
+    expires_at  timestamptz not null,
+    -- The links that staff send have a quota of their own, which no visitor can use up.
+    by_staff    boolean     not null default false,
+    constraint email_token_purpose_is_known check (purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT'))
+);
+
+create index email_token_customer_id on email_token (customer_id);
+create index email_token_expires_at on email_token (expires_at);
+
+-- How many links were sent to the unconfirmed addresses of one mailbox. A row does not belong to a member,
+-- because deleting an account must not reset it.
+create table mailbox_quota (
+    mailbox_hash bytea primary key, -- an HMAC
+    links        integer     not null,
+    since        timestamptz not null
+);
+
+-- Module consent
+
+-- All decisions, so that the shop can show that it had a consent when it sent a mail.
+create table advertising_decision (
+    id          bigint generated always as identity primary key,
+    customer_id uuid        not null references member (id) on delete cascade,
+    agreed      boolean     not null,
+    decided_at  timestamptz not null,
+    source      text        not null
+);
+
+create index advertising_decision_customer_id on advertising_decision (customer_id);
+
+-- Module grade
+
+-- Large paid orders, and the fewest bottles that each cancelled or reduced order was known to have, because
+-- that news may arrive before the payment's.
+create table order_units (
+    order_id  uuid primary key,
+    member_id uuid references member (id) on delete cascade, -- null unless the order was large and paid
+    units     integer     not null,
+    noted_at  timestamptz default now() -- when the order became known
+);
+
+create index order_units_member on order_units (member_id) where member_id is not null;
+
+-- Module group
+
+create table customer_group (
+    id   uuid primary key,
+    name text not null,
+    constraint customer_group_name_has_a_length check (char_length(name) between 1 and 60)
+);
+
+create unique index customer_group_name_once on customer_group (lower(name));
+
+-- Module identity
+
+-- Identified people, so that leaving and joining again during a sale is noticed.
+create table person (
+    identity_hash bytea primary key,
+    left_at       timestamptz -- when the last account was found deleted
+);
+
+-- Module staff
+
+create table staff_invitation (
+    customer_id uuid primary key references member (id) on delete cascade,
+    role        text        not null,
+    token_hash  bytea       not null, -- SHA-256; the token itself is not stored
+    invited_by  uuid        not null references member (id) on delete cascade,
+    expires_at  timestamptz not null,
+    constraint staff_invitation_role_is_known check (role in ('CELLAR', 'SUPPORT', 'ADMIN'))
+);
+
+create index staff_invitation_invited_by on staff_invitation (invited_by);
+
+-- The history of roles. It is kept when the members leave.
+create table role_change (
+    id          uuid primary key,
+    customer_id uuid        not null,
+    old_role    text        not null,
+    new_role    text        not null,
+    changed_by  uuid        not null,
+    changed_at  timestamptz not null
+);
+
+-- Module password
+
+-- Wrong passwords in a row, for each pair of an address and a client, whether a member has the address or
+-- not. The pair is hashed, because people type passwords into the address field, too.
+create table password_guess (
+    address_hash bytea primary key,
+    wrong        integer     not null,
+    locked_until timestamptz,
+    last_at      timestamptz not null,
+    constraint password_guess_wrong_is_positive check (wrong > 0)
+);
+
+create index password_guess_last_at on password_guess (last_at);
+
+-- Module secondfactor
+
+-- An app on the member's phone computes codes from the secret (TOTP, RFC 6238).
+create table second_factor (
+    customer_id    uuid primary key references member (id) on delete cascade,
+    secret         bytea   not null,               -- encrypted
+    confirmed      boolean not null default false, -- whether logins ask for a code
+    last_step      bigint  not null default 0,     -- of the last code that was used
+    recovery_codes bytea[] not null default '{}'   -- HMAC of those that were not used
+);
+
+-- Module login
+
+-- Which person at an OpenID Connect provider logs in as which member.
+create table provider_link (
+    issuer          text        not null,
+    subject         text        not null,
+    provider        text        not null,
+    customer_id     uuid        not null references member (id) on delete cascade,
+    -- SHA-256 of the member's password_hash when the link was made: a new password ends the link.
+    password_digest bytea       not null,
+    linked_at       timestamptz not null,
+    -- The provider's refresh token, encrypted. It is kept only to end the link at the provider, and is
+    -- absent if the provider has issued none, or needs none for that.
+    sealed_token    text,
+    constraint provider_link_identity_once primary key (issuer, subject)
+);
+
+create index provider_link_customer_id on provider_link (customer_id);
+
+-- Links that the shop has deleted, until their provider has ended them, too.
+create table provider_unlink (
+    issuer       text        not null,
+    subject      text        not null,
+    provider     text        not null,
+    sealed_token text,
+    requested_at timestamptz not null,
+    due_at       timestamptz not null,
+    constraint provider_unlink_identity_once primary key (issuer, subject)
+);
+
+-- A login at a provider between two requests of a browser.
+create table provider_login (
+    token_hash bytea primary key,    -- SHA-256 of the browser's cookie
+    step       text        not null,
+    content    text        not null, -- JSON
+    expires_at timestamptz not null
+);
+
+-- Module session
+
+-- One login. All refresh tokens that followed from it end together.
+create table refresh_family (
+    id            uuid primary key,
+    customer_id   uuid        not null references member (id) on delete cascade,
+    provider      text, -- null for a login with a password
+    created_at    timestamptz not null,
+    ended_at      timestamptz,
+    ended_because text,
+    constraint refresh_family_ends_for_a_reason check ((ended_at is null) = (ended_because is null)),
+    constraint refresh_family_reason_is_known check (ended_because in ('REUSED', 'LOGGED_OUT', 'PASSWORD_CHANGED'))
+);
+
+create index refresh_family_customer_id on refresh_family (customer_id);
+create index refresh_family_created_at on refresh_family (created_at);
+-- The gateways ask for the logins that have just ended.
+create index refresh_family_ended_at on refresh_family (ended_at) where ended_at is not null;
+
+-- A spent token stays until it would have expired, so that using it again is noticed.
+create table refresh_token (
+    token_hash bytea primary key, -- SHA-256; the token itself is not stored
+    family_id  uuid        not null references refresh_family (id) on delete cascade,
+    issued_at  timestamptz not null,
+    expires_at timestamptz not null,
+    spent_at   timestamptz
+);
+
+create index refresh_token_family_id on refresh_token (family_id);
+create index refresh_token_expires_at on refresh_token (expires_at);
+
+-- Access tokens that the gateways refuse although they have not expired. The member may be deleted.
+create table token_revocation (
+    customer_id   uuid primary key,
+    -- Tokens that name a lower version of the member are refused.
+    first_version bigint      not null,
+    revoked_at    timestamptz not null
+);
+
+-- Module token
+
+-- The newest key signs access tokens, and every key that is not retired is published. Instances that start
+-- together race for the next generation, and one of them wins it.
+create table signing_key (
+    generation  integer primary key,
+    kid         text        not null,
+    public_key  bytea       not null, -- X.509
+    private_key bytea       not null, -- PKCS #8, encrypted
+    created_at  timestamptz not null,
+    retired_at  timestamptz,
+    constraint signing_key_kid_once unique (kid),
+    constraint signing_key_generation_is_positive check (generation > 0)
+);
