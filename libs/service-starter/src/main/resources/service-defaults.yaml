@@ -49,11 +49,9 @@ spring:
   flyway:
     # The all-in-one program has a directory for each service.
     locations: ["classpath:db/starter", "classpath:${winemall.migrations-directory:db/migration}"]
-    # The starter's migrations have versions 0.x and may be added after those of a service.
-    out-of-order: true
     # Lets an older version start on the schema of a newer one, during a rolling update or a rollback. VersionGuards
     # refuses the data that it cannot handle.
-    ignore-migration-patterns: ["*:future", "*:missing"]
+    ignore-migration-patterns: ["*:future"]
     connect-retries: 20
     connect-retries-interval: 1s
   kafka:

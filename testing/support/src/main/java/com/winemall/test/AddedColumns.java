@@ -67,7 +67,7 @@ public final class AddedColumns {
                                 from pg_class
                                 where relnamespace = 'public'::regnamespace
                                   and relkind in ('r', 'p') and not relispartition
-                                  and relname <> 'flyway_schema_history'
+                                  and relname not like 'flyway_schema_history%'
                                 order by relname
                                 """)
                         .query((row, _) -> row.getString(1))

@@ -38,19 +38,17 @@ final class AwaitedSchema implements FlywayMigrationStrategy {
         while (missing.length > 0) {
             if (!clock.instant().isBefore(deadline)) {
                 throw new InvalidSetting(
-                        "%d migrations are missing after %d s of waiting; the first is %s (%s)"
+                        "%d migrations are missing after %d s of waiting; the first is %s of %s"
                                 .formatted(
                                         missing.length,
                                         timeout.toSeconds(),
-                                        missing[0].getVersion(),
-                                        missing[0].getDescription()),
+                                        missing[0].getScript(),
+                                        flyway.getConfiguration().getLocations()[0]),
                         "Run this version once with winemall.migrations=only, or find out why that"
                                 + " run failed");
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             missing = flyway.info().pending();
         }
-        // Compares the checksums, as a migration would.
-        flyway.validate();
-    }
+        }
 }

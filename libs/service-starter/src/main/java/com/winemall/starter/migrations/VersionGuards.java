@@ -1,5 +1,6 @@
 package com.winemall.starter.migrations;
 
+import org.flywaydb.core.api.MigrationInfo;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.jdbc.Rows;
 import java.time.Instant;
@@ -19,11 +20,10 @@ final class VersionGuards {
     private VersionGuards() {}
 
     /// @throws InvalidSetting that names the data, and the backup that is free of them
-    static void requireKnownData(Flyway flyway) {
-        var jdbc = JdbcClient.create(flyway.getConfiguration().getDataSource());
-        var unknown =
+    static void requireKnownData(JdbcClient jdbc, List<MigrationInfo> migrations) {
+var unknown =
                 guards(jdbc).stream()
-                        .filter(guard -> findsData(jdbc, guard) && !has(flyway, guard.migration()))
+                        .filter(guard -> findsData(jdbc, guard) && !has(migrations, guard.migration()))
                         .toList();
         if (!unknown.isEmpty()) {
             throw new InvalidSetting(
@@ -50,7 +50,7 @@ final class VersionGuards {
                         "select migration, description, query, added_at from version_guard order by added_at")
                 .query((row, _) ->
                         new Guard(
-                                MigrationVersion.fromVersion(row.getString("migration")),
+                                row.getString("migration"),
                                 row.getString("description"),
                                 row.getString("query"),
                                 Rows.instant(row, "added_at")))
@@ -62,11 +62,10 @@ final class VersionGuards {
         return jdbc.sql("select exists (" + guard.query() + ")").query(Boolean.class).single();
     }
 
-    private static boolean has(Flyway flyway, MigrationVersion migration) {
-        return Stream.of(flyway.info().all())
-                .anyMatch(it -> migration.equals(it.getVersion()) && it.getState().isResolved());
+    private static boolean has(List<MigrationInfo> migrations, String file) { return migrations.stream()
+                .anyMatch(it -> file.equals(it.getScript()) && it.getState().isResolved());
     }
 
     private record Guard(
-            MigrationVersion migration, String description, String query, Instant addedAt) {}
+            String migration, String description, String query, Instant addedAt) {}
 }

@@ -1,5 +1,6 @@
 package com.winemall.starter.migrations;
 
+import com.winemall.settings.InvalidSetting;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -49,7 +50,7 @@ class MigrationsIT {
                 Flyway.configure()
                         .dataSource(database)
                         .locations("classpath:db/starter", "classpath:db/migration")
-                        .outOfOrder(true)
+                        
                         .load();
     }
 
@@ -63,8 +64,8 @@ class MigrationsIT {
 
     @Test
     void an_older_version_starts_on_a_newer_schema() throws Exception {
-        flyway.migrate();
-        noteMigration(999, "0.999");
+        migrate();
+        
         noteMigration(1000, "1000");
 
         var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
@@ -75,7 +76,7 @@ class MigrationsIT {
     @Test
     void an_older_version_refuses_data_that_it_cannot_handle_and_names_the_backup()
             throws Exception {
-        flyway.migrate();
+        migrate();
         addHolidays();
         jdbc.sql("insert into holiday values (now())").update();
 
@@ -83,7 +84,7 @@ class MigrationsIT {
 
         assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
         assertThat(ended.said())
-                .contains("cannot handle: a holiday (migration 1000)")
+                .contains("cannot handle: a holiday (migration V1000)")
                 .contains("restore the last backup from before 2026-03-05T04:00:12Z");
     }
 
@@ -91,10 +92,10 @@ class MigrationsIT {
     void neither_added_columns_nor_unused_features_nor_known_data_stop_a_version() {
         var checked = new CheckedMigration(_ -> {});
         checked.migrate(flyway);
-        flyway.migrate();
+        migrate();
         addHolidays();
         jdbc.sql("alter table effect add column colour text").update();
-        jdbc.sql("select record_rewind()").query().singleRow();
+        jdbc.sql("insert into version_guard values ('V1__schema.sql', 'known data', 'select')").update();
 
         assertThatCode(() -> checked.migrate(flyway)).doesNotThrowAnyException();
     }
@@ -104,7 +105,7 @@ class MigrationsIT {
         noteMigration(1000, "1000");
         jdbc.sql("create table holiday (until timestamptz)").update();
         jdbc.sql(
-                        "insert into version_guard values ('1000', 'a holiday', 'select from holiday', '2026-03-05T04:00:12.5Z')")
+                        "insert into version_guard values ('V1000', 'a holiday', 'select from holiday', '2026-03-05T04:00:12.5Z')")
                 .update();
     }
 
@@ -115,7 +116,7 @@ class MigrationsIT {
         assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
         assertThat(ended.said())
                 .contains(
-                        "migrations are missing after 1 s of waiting; the first is 0.1 (create outbox)")
+                        "migrations are missing after 1 s of waiting; the first is V1__schema.sql of classpath:db/starter")
                 .contains("Run this version once with winemall.migrations=only");
         assertThat(tables()).doesNotContain("outbox");
     }
@@ -125,30 +126,32 @@ class MigrationsIT {
         var waiting = CompletableFuture.runAsync(() -> awaitSchema(TIMEOUT));
         assertThatThrownBy(() -> waiting.get(1, SECONDS)).isInstanceOf(TimeoutException.class);
 
-        flyway.migrate();
+        migrate();
 
         assertThat(waiting).succeedsWithin(TIMEOUT);
     }
 
     @Test
     void await_accepts_a_newer_schema() {
-        flyway.migrate();
+        migrate();
         noteMigration(1000, "1000");
 
         awaitSchema(Duration.ZERO);
     }
 
     @Test
-    void await_refuses_changed_migrations() {
-        flyway.migrate();
-        jdbc.sql("update flyway_schema_history set checksum = checksum + 1 where version = '0.1'")
+    void a_database_of_a_build_with_another_schema_is_refused() {
+        migrate();
+        jdbc.sql("update flyway_schema_history set checksum = checksum + 1 where version = '1'")
                 .update();
 
         assertThatThrownBy(() -> awaitSchema(Duration.ZERO))
-                .isInstanceOf(FlywayValidateException.class);
+                .isInstanceOf(InvalidSetting.class).hasMessageContaining("created by a build with another schema");
     }
 
-    private void noteMigration(int rank, String version) {
+    private void migrate() { new CheckedMigration(Flyway::migrate).migrate(flyway); }
+
+private void noteMigration(int rank, String version) {
         jdbc.sql(
                         """
                         insert into flyway_schema_history
@@ -163,7 +166,7 @@ class MigrationsIT {
     }
 
     private void awaitSchema(Duration max) {
-        new AwaitedSchema(max, Clock.systemUTC()).migrate(flyway);
+        new CheckedMigration(new AwaitedSchema(max, Clock.systemUTC())).migrate(flyway);
     }
 
     private List<String> tables() {

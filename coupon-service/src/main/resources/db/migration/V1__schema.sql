@@ -1,0 +1,99 @@
+-- The tables of coupon-service. Money is in the minor unit of the shop's currency. Who has a coupon
+-- and who waits for one is stored in the campaign's pool, whose tables belong to libs/first-come.
+
+create table campaign (
+    id               uuid        primary key,
+    name             text        not null,
+    discount_type    text        not null,
+    -- An amount, or a percentage.
+    discount_value   bigint      not null,
+    discount_max     bigint,
+    minimum_subtotal bigint      not null,
+    valid_from       timestamptz,
+    valid_until      timestamptz not null,
+    created_at       timestamptz not null,
+    issued           integer     not null,
+    closed_at        timestamptz,
+    closed_by        uuid,
+    closed_reason    text,
+    -- From this time on, the coupons that were given out are invalid, too. It is also valid_until.
+    revoked_at       timestamptz,
+    constraint campaign_issued_some check (issued >= 1),
+    constraint campaign_discount_type_is_known check (discount_type in ('AMOUNT', 'PERCENT')),
+    constraint campaign_discount_is_some check (discount_value >= 1),
+    constraint campaign_percentage_within_hundred
+        check (discount_type <> 'PERCENT' or discount_value <= 100),
+    constraint campaign_discount_max_is_some check (discount_max >= 1),
+    constraint campaign_minimum_subtotal_not_negative check (minimum_subtotal >= 0),
+    constraint campaign_ends_after_it_begins check (valid_from < valid_until),
+    constraint campaign_closed_for_a_reason check ((closed_at is null) = (closed_reason is null))
+) with (fillfactor = 50);
+
+create index campaign_created_at on campaign (created_at, id);
+
+-- A coupon exists from the moment when somebody gets it. One that was given back is never used
+-- again: the next person gets a new code.
+create table coupon (
+    -- The code without its hyphens. It is stored so that its owner can read it.
+    code          text        collate "C" not null,
+    -- A typed code is looked up by its hash, so the time of the search says nothing about how much
+    -- of the code was right.
+    code_hash     bytea       not null generated always as (sha256(code::bytea)) stored,
+    campaign_id   uuid        not null references campaign (id),
+    customer_id   uuid        not null,
+    -- The reference of the place for which the coupon was given.
+    claim_id      uuid        not null,
+    state         text        not null,
+    assigned_at   timestamptz not null,
+    given_back_at timestamptz,
+    constraint coupon_once_for_a_code primary key (code_hash),
+    constraint coupon_state_is_known check (state in ('ASSIGNED', 'GIVEN_BACK')),
+    constraint coupon_given_back_at_some_time
+        check ((state = 'GIVEN_BACK') = (given_back_at is not null))
+);
+
+create unique index coupon_one_per_person_and_campaign on coupon (campaign_id, customer_id)
+    where state = 'ASSIGNED';
+create index coupon_customer on coupon (customer_id, assigned_at, code) where state = 'ASSIGNED';
+
+-- What one order has done with a coupon, and so the answer that its saga got. Rows are never deleted,
+-- because an ended one refuses a late redemption. There is no reference to coupon, because an order
+-- may come with a code that does not exist.
+create table redemption (
+    order_id    uuid        not null,
+    coupon_code text        collate "C", -- null if the text of the order cannot be a code
+    state       text        not null,
+    discount    bigint,
+    problem     text,
+    redeemed_at timestamptz,
+    updated_at  timestamptz not null,
+    constraint redemption_once_per_order primary key (order_id),
+    constraint redemption_state_is_known check (state in ('REDEEMED', 'RETURNED', 'REFUSED')),
+    constraint redemption_redeemed_has_a_discount
+        check (state <> 'REDEEMED'
+               or (coupon_code is not null and discount is not null and redeemed_at is not null)),
+    constraint redemption_refused_has_a_problem check ((state = 'REFUSED') = (problem is not null)),
+    constraint redemption_discount_not_negative check (discount >= 0)
+);
+
+create unique index redemption_one_live_order_per_coupon on redemption (coupon_code)
+    where state = 'REDEEMED';
+
+-- Counts the codes that somebody has tried without owning them.
+create table code_guess (
+    -- A customer's id, or the address that the requests came from.
+    guesser text        not null,
+    wrong   integer     not null,
+    since   timestamptz not null,
+    constraint code_guess_of_one_guesser primary key (guesser)
+);
+
+create index code_guess_since on code_guess (since);
+
+-- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
+-- next to nothing.
+create index redemption_updated_at on redemption using brin (updated_at)
+    with (pages_per_range = 32, autosummarize = on);
+create index coupon_assigned_at on coupon using brin (assigned_at)
+    with (pages_per_range = 32, autosummarize = on);
+create index coupon_given_back_at on coupon (given_back_at) where given_back_at is not null;

@@ -1,0 +1,118 @@
+-- The tables of pools, in the database of each service that admits a crowd (ADR 21).
+
+-- A pool of units that people get in the order in which they arrive. Redis decides at the door; what
+-- is written here is what holds.
+create table pool (
+    pool_id uuid primary key,
+    quantity bigint not null,
+    -- The units of the places that are ADMITTED or SOLD.
+    taken bigint not null default 0,
+    per_person integer not null,
+    has_line boolean not null,
+    -- The arrivals that the waiting room lets in each second; 0 if there is no waiting room.
+    rate integer not null,
+    opens_at timestamptz not null,
+    closes_at timestamptz,
+    state text not null default 'OPEN',
+    pause_reason text,
+    -- It rises each time that Redis is rebuilt. What Redis admitted in an earlier epoch is refused.
+    epoch integer not null default 1,
+    constraint pool_state check (state in ('OPEN', 'PAUSED', 'CLOSED', 'SETTLED')),
+    constraint pool_taken check (taken >= 0 and taken <= quantity),
+    constraint pool_per_person check (per_person > 0),
+    constraint pool_rate check (rate >= 0)
+);
+
+create index pool_kept on pool (pool_id) where state <> 'SETTLED';
+
+-- Somebody's place in a pool, from their arrival at the door on.
+create table place (
+    pool_id uuid not null references pool,
+    ticket bigint not null,
+    person uuid not null,
+    reference uuid not null,
+    request text,
+    quantity integer not null,
+    state text not null,
+    number bigint,
+    from_line boolean not null,
+    arrived_at timestamptz not null,
+    admitted_at timestamptz,
+    ended_at timestamptz,
+    -- The reason of a refusal, or the name under which the end of the place is counted.
+    code text,
+    -- The pool's epoch when this place ended; null once Redis knows of the end.
+    untold_epoch integer,
+    -- The units that a person who accepts fewer has asked for; 0 if the person takes all or none.
+    up_to integer not null default 0,
+    -- The units that the admission has given back while it kept the others.
+    given_back integer not null default 0,
+    -- The part of given_back that Redis knows.
+    told_back integer not null default 0,
+    constraint place_pkey primary key (pool_id, ticket),
+    constraint place_reference unique (reference),
+    constraint place_number unique (pool_id, number),
+    constraint place_state check (
+        state in ('WAITING', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REFUSED')),
+    constraint place_quantity check (quantity > 0),
+    constraint place_given_back check (told_back between 0 and given_back and given_back <= quantity)
+);
+
+create unique index place_live on place (pool_id, person) where state in ('WAITING', 'ADMITTED');
+create index place_untold on place (pool_id, ticket) where untold_epoch is not null;
+create index place_waiting on place (pool_id, ticket) where state = 'WAITING';
+
+-- What was counted at the door in one second.
+create table pool_second (
+    pool_id uuid not null references pool,
+    at timestamptz not null,
+    code text not null,
+    count bigint not null,
+    constraint pool_second_pkey primary key (pool_id, at, code)
+);
+
+-- People who still have to be taken out of the queues of all pools.
+create table departure (
+    person uuid        primary key,
+    due_at timestamptz not null
+);
+
+-- The secret that orders the people who come before an opening. It is made when a sale is planned,
+-- which may be long before its pool exists, and never changes.
+create table lottery (
+    pool_id uuid primary key,
+    secret  text not null
+);
+
+-- The sums of the counters that were removed from pool_second because they were old.
+create table pool_total (
+    pool_id uuid   not null references pool,
+    code    text   not null,
+    count   bigint not null,
+
+    constraint pool_total_pkey primary key (pool_id, code)
+);
+
+-- A person's lot in the lottery of one opening. It is stored before it is confirmed to the person, and
+-- Redis is rebuilt from it.
+create table lot (
+    pool_id   uuid        not null references pool,
+    person    uuid        not null,
+    draw_at   timestamptz not null,
+    -- The lower hash is drawn first. It follows from the lottery's secret.
+    hash      text        not null collate "C",
+    quantity  integer     not null,
+    -- The row of place that the lot may become has this reference.
+    reference uuid        not null,
+    state     text        not null,
+    -- The request that the draw decides, as enter.lua has encoded it.
+    arrival   text        not null,
+    -- Changes can be stored out of order. The one with the higher epoch and version holds.
+    epoch     integer     not null,
+    version   bigint      not null,
+
+    constraint lot_pkey primary key (pool_id, person, draw_at),
+    constraint lot_state check (state in ('UNDRAWN', 'DRAWN', 'LEFT'))
+);
+
+create index lot_in_order on lot (pool_id, draw_at, hash);

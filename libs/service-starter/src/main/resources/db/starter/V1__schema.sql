@@ -1,0 +1,172 @@
+-- The tables that the database of every service has.
+
+-- Messages that did not come from Kafka, written with the change that causes them. A row is leased
+-- to the process that wrote it, which sends it right after its commit and deletes it; what is still
+-- here when the lease is over was left by a crash or an outage, and anybody may send it.
+create table outbox (
+    id           bigint generated always as identity primary key,
+    message_id   text        not null,
+    topic        text        not null,
+    message_key  text        not null,
+    type         text        not null,
+    traceparent  text,
+    payload      bytea       not null,
+    created_at   timestamptz not null default clock_timestamp(),
+    leased_until timestamptz not null,
+    attempts     integer     not null default 0,
+    last_error   text
+);
+
+create index outbox_leased_until on outbox (leased_until);
+
+-- The answer a creating request got, kept with the thing it created.
+create table idempotency_key (
+    person      text        not null,
+    key         text        not null,
+    fingerprint bytea       not null,
+    status      integer     not null,
+    location    text,
+    body        text        not null,
+    created_at  timestamptz not null default clock_timestamp(),
+    constraint idempotency_key_once_per_person primary key (person, key)
+);
+
+create index idempotency_key_created_at on idempotency_key (created_at);
+
+-- What this service's consumers could not handle, filled from their dead-letter topics. A record is
+-- named by its place and its time: places are given anew when a broker has lost its data.
+create table dead_letter (
+    id               uuid        not null,
+    topic            text        not null,
+    consumer         text        not null,
+    record_partition integer     not null,
+    record_offset    bigint      not null,
+    record_sent_at   timestamptz not null,
+    message_key      text,
+    message_id       text,
+    type             text,
+    headers          json        not null,
+    payload          bytea,
+    error            text        not null,
+    attempts         integer     not null,
+    given_up_at      timestamptz not null,
+    status           text        not null,
+    constraint dead_letter_pk primary key (id),
+    constraint dead_letter_once_for_record
+        unique (topic, consumer, record_partition, record_offset, record_sent_at),
+    constraint dead_letter_status_known check (status in ('WAITING', 'REDRIVEN', 'DISCARDED'))
+);
+
+create index dead_letter_newest on dead_letter (given_up_at, id);
+create index dead_letter_waiting on dead_letter (topic, consumer) where status = 'WAITING';
+
+-- What operators did about them; a redrive that failed again has an error. Nothing is taken out.
+create table dead_letter_action (
+    id             bigint generated always as identity,
+    dead_letter_id uuid        not null,
+    kind           text        not null,
+    actor          text        not null,
+    at             timestamptz not null,
+    reason         text,
+    error          text,
+    constraint dead_letter_action_pk primary key (id),
+    constraint dead_letter_action_of_letter foreign key (dead_letter_id) references dead_letter (id),
+    constraint dead_letter_action_kind_known check (kind in ('REDRIVE', 'DISCARD')),
+    constraint dead_letter_action_discard_has_reason check ((kind = 'DISCARD') = (reason is not null))
+);
+
+create index dead_letter_action_letter on dead_letter_action (dead_letter_id);
+
+-- This service's copy of the settings that the merchant has saved (ADR 61). The row is missing until
+-- the first change. The document is stored as it was published, with any fields of newer versions.
+create table shop_settings (
+    id       boolean not null default true,
+    version  bigint  not null,
+    document text    not null,
+    constraint shop_settings_pkey primary key (id),
+    constraint shop_settings_has_one_row check (id)
+);
+
+-- The columns that the merchant chose for an import, which are used again for the next file with the
+-- same titles (ADR 63). The table stays empty in a service that imports no files.
+create table column_choice (
+    layout      text        not null,
+    titles_hash text        not null,
+    -- Each field with the number of its column, as in 'name:2,price:5'.
+    columns     text        not null,
+    chosen_at   timestamptz not null,
+    constraint column_choice_pkey primary key (layout, titles_hash)
+);
+
+-- A migration adds a row here if older versions would mishandle the data that it makes possible
+-- (ADR 68). A version that lacks that migration refuses to start while such data exist.
+create table version_guard (
+    -- The name of the migration's file, such as 'V2__add_holidays.sql'.
+    migration   text        not null,
+    -- Completes the sentence "The database has ...".
+    description text        not null,
+    -- A query that returns a row if such data exist.
+    query       text        not null,
+    added_at    timestamptz not null default now(),
+    constraint version_guard_pkey primary key (migration)
+);
+
+-- The next three tables let a service notice that its database has lost committed transactions (ADR 68).
+
+-- Tells this database and its copies from any other one.
+create table database_identity (
+    id         uuid        not null default gen_random_uuid(),
+    created_at timestamptz not null default now(),
+    constraint database_identity_pkey primary key (id)
+);
+insert into database_identity default values;
+
+-- Each instance writes only its own rows, so no other instance can make up for a lost number.
+create table database_mark (
+    instance  uuid        not null,
+    writer    text        not null,
+    number    bigint      not null,
+    marked_at timestamptz not null default now(),
+    constraint database_mark_pkey primary key (instance, writer)
+);
+
+create table database_rewind (
+    id          uuid        not null default gen_random_uuid(),
+    lost_after  timestamptz not null,
+    noticed_at  timestamptz not null default now(),
+    resolved_at timestamptz,
+    resolved_by text,
+    reason      text,
+    constraint database_rewind_pkey primary key (id),
+    constraint database_rewind_resolved_with_reason check (num_nulls(resolved_at, resolved_by, reason) in (0, 3))
+);
+create unique index database_rewind_one_open on database_rewind ((true)) where resolved_at is null;
+
+-- Opens a rewind, or widens the open one. A service passes the time of the mark that it misses. After
+-- a restore, an operator calls it without an argument.
+create function record_rewind(lost_mark_at timestamptz default 'infinity') returns void
+language sql as $$
+    insert into database_rewind (lost_after)
+    select coalesce(max(marked_at), (select created_at from database_identity))
+    from database_mark
+    where marked_at < lost_mark_at
+    on conflict ((true)) where resolved_at is null do update
+    set lost_after = least(database_rewind.lost_after, excluded.lost_after),
+        noticed_at = excluded.noticed_at
+$$;
+
+insert into version_guard (migration, description, query)
+values ('0.7', 'a rewind that is not resolved', 'select from database_rewind where resolved_at is null');
+
+-- The records of each partition that a consumer has handled and answered (ADR 70). Unlike the offsets
+-- in Kafka, these rows go back in time together with the effects of the records.
+create table handled_offsets (
+    consumer         text           not null,
+    topic            text           not null,
+    record_partition integer        not null,
+    offsets          int8multirange not null,
+    -- The newest timestamp of these records. A record that is newer is not one of them, whatever its offset.
+    newest_sent_at   timestamptz    not null,
+
+    constraint handled_offsets_pk primary key (consumer, topic, record_partition)
+) with (fillfactor = 50);
