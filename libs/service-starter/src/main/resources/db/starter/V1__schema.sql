@@ -60,7 +60,7 @@ create table dead_letter (
 create index dead_letter_newest on dead_letter (given_up_at, id);
 create index dead_letter_waiting on dead_letter (topic, consumer) where status = 'WAITING';
 
--- What operators did about them; a redrive that failed again has an error. Nothing is taken out.
+-- What operators did about them; a redrive that failed again has an error. 
 create table dead_letter_action (
     id             bigint generated always as identity,
     dead_letter_id uuid        not null,
@@ -70,7 +70,8 @@ create table dead_letter_action (
     reason         text,
     error          text,
     constraint dead_letter_action_pk primary key (id),
-    constraint dead_letter_action_of_letter foreign key (dead_letter_id) references dead_letter (id),
+    constraint dead_letter_action_of_letter foreign key (dead_letter_id) references dead_letter (id)
+        on delete cascade,
     constraint dead_letter_action_kind_known check (kind in ('REDRIVE', 'DISCARD')),
     constraint dead_letter_action_discard_has_reason check ((kind = 'DISCARD') = (reason is not null))
 );
@@ -154,9 +155,6 @@ language sql as $$
     set lost_after = least(database_rewind.lost_after, excluded.lost_after),
         noticed_at = excluded.noticed_at
 $$;
-
-insert into version_guard (migration, description, query)
-values ('0.7', 'a rewind that is not resolved', 'select from database_rewind where resolved_at is null');
 
 -- The records of each partition that a consumer has handled and answered (ADR 70). Unlike the offsets
 -- in Kafka, these rows go back in time together with the effects of the records.

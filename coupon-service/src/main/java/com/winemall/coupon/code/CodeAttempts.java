@@ -1,5 +1,8 @@
 package com.winemall.coupon.code;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -27,7 +30,7 @@ import org.springframework.validation.annotation.Validated;
 /// customer and for the client's network, over ten minutes. A right code does not reset the count:
 /// otherwise one coupon would be enough to guess without a limit.
 @Component
-public class CodeAttempts {
+public class CodeAttempts implements KeepsRows {
 
     private static final int PER_CUSTOMER_MAX = 10;
     private static final Duration PERIOD = Duration.ofMinutes(10);
@@ -116,11 +119,9 @@ public class CodeAttempts {
                 .update();
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void deleteExpired() {
-        jdbc.sql("delete from code_guess where since <= :begin")
-                .param("begin", begin(clock.instant()))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("code_guess", "since <= :before", PERIOD));
     }
 
     private static @Nullable OffsetDateTime begin(Instant now) {

@@ -1,5 +1,7 @@
 package com.winemall.firstcome;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.PoolStatistics.Second;
@@ -22,14 +24,14 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /// Counts what happens to arrivals, for each second. The scripts count in Redis; the counters are
 /// moved to PostgreSQL after a few seconds. After 90 days, a settled pool keeps only their totals.
-public class Statistics {
+public class Statistics implements KeepsRows {
 
     private static final Logger log = LoggerFactory.getLogger(Statistics.class);
     private static final Duration KEPT_IN_REDIS = Duration.ofSeconds(5);
     private static final Duration CACHED = KEPT_IN_REDIS.multipliedBy(2);
 
     private static final Duration KEPT_BY_SECOND = Duration.ofDays(90);
-    private static final int SUMMED_AT_ONCE = 10_000;
+    
 
     /// Instances write rows in the same order, to avoid deadlocks.
     private static final Comparator<SecondCount> ORDER =
@@ -39,16 +41,16 @@ public class Statistics {
 
     private final PoolScripts scripts;
     private final JdbcPools pools;
-    private final Clock clock;
+    
 
     /// What this instance has saved last.
     private final Cache<UUID, Set<SecondCount>> saved =
             Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHED).build();
 
-    Statistics(PoolScripts scripts, JdbcPools pools, Clock clock) {
+    Statistics(PoolScripts scripts, JdbcPools pools) {
         this.scripts = scripts;
         this.pools = pools;
-        this.clock = clock;
+        
     }
 
     /// Returns the pool's statistics. If Redis does not answer, the last few seconds are missing.
@@ -80,13 +82,9 @@ public class Statistics {
         saved.invalidate(poolId);
     }
 
-    @Scheduled(fixedDelay = 60, initialDelay = 10, timeUnit = TimeUnit.MINUTES)
-    void sumUpOldCounts() {
-        var before = clock.instant().minus(KEPT_BY_SECOND);
-        int summed;
-        do {
-            summed = pools.sumUpCounts(before, SUMMED_AT_ONCE);
-        } while (summed == SUMMED_AT_ONCE);
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.removedBy((_, before, max) -> pools.sumUpCounts(before, max), KEPT_BY_SECOND).rarely());
     }
 
     /// Saves new counters, and deletes those of past seconds in Redis.

@@ -1,5 +1,6 @@
 package com.winemall.firstcome;
 
+import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.firstcome.TestPools.TIMEOUT;
 import static com.winemall.firstcome.TestPools.arrival;
 import static com.winemall.firstcome.TestPools.crowd;
@@ -60,6 +61,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class AdmissionServiceIT {
 
+    @Autowired private Housekeeping housekeeping;
     private final AdmissionService service;
     private final Pools pools;
     private final Admissions admissions;
@@ -971,7 +973,7 @@ class AdmissionServiceIT {
                             .toList());
         }
 
-        statistics.sumUpOldCounts();
+        housekeeping.tidy(statistics);
 
         assertThat(statistics.of(settled).series()).hasSize(1);
         assertThat(statistics.of(running).series()).hasSize(3);

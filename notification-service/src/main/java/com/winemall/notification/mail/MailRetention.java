@@ -1,5 +1,9 @@
 package com.winemall.notification.mail;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.time.Duration;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -17,7 +21,7 @@ import org.springframework.stereotype.Component;
 /// Deletes old mails and the addresses of former customers. Mails about orders are kept longer than
 /// others, because they are part of a contract.
 @Component
-public class MailRetention {
+public class MailRetention implements KeepsRows {
 
     /// The SQL expression for the `facts` of a mail to a former customer. It removes the delivery
     /// address and the message that staff wrote about a cancellation.
@@ -104,17 +108,14 @@ public class MailRetention {
         return time.isAfter(clock.instant().minus(retention.notices()));
     }
 
-    /// This runs only every six hours, because it reads the whole table.
-    @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
-    void deleteOldMails() {
-        var now = clock.instant();
-        deleteMails(now.minus(retention.contracts()), now.minus(retention.notices()));
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.removedBy((_, before, max) -> deleteMails(clock.instant().minus(retention.contracts()), before, max), retention.notices()).rarely());
     }
 
     /// @param before mails about orders are deleted if they are older than this
     /// @param noticesBefore all other mails are deleted if they are older than this
-    void deleteMails(Instant before, Instant noticesBefore) {
-        jdbc.sql(
+    int deleteMails(Instant before, Instant noticesBefore, int max) { return jdbc.sql(
                         """
                         with old as materialized (
                             select id
@@ -122,6 +123,7 @@ public class MailRetention {
                             where created_at < :noticesBefore
                               and (created_at < :before or kind <> all(:aboutOrders::text[]))
                               and status not in ('PENDING', 'SENDING')
+                            limit :max
                             for update skip locked),
                         resent as (
                             delete from mail_resend using old where mail_id = old.id)
@@ -129,7 +131,7 @@ public class MailRetention {
                         """)
                 .param("before", utc(before))
                 .param("noticesBefore", utc(noticesBefore))
-                .param("aboutOrders", ABOUT_ORDERS)
+                .param("max", max).param("aboutOrders", ABOUT_ORDERS)
                 .update();
     }
 }

@@ -133,10 +133,10 @@ class MailRetentionIT {
         database.write(List.of(about("order", 1, customer), confirmation(customer.id())));
         database.jdbc.sql("update mail set status = 'FAILED'").update();
 
-        retention.deleteMails(in(-60), in(60));
+        retention.deleteMails(in(-60), in(60), Integer.MAX_VALUE);
         assertThat(causes()).containsExactly("order");
 
-        retention.deleteMails(in(60), in(60));
+        retention.deleteMails(in(60), in(60), Integer.MAX_VALUE);
         assertThat(causes()).isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package com.winemall.order.sales;
 
+import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.Shop.WINDOW;
@@ -80,6 +81,7 @@ class ReleaseSaleIT {
     private static final long PRICE = 9_000;
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    @Autowired private Housekeeping housekeeping;
     private final JdbcClient jdbc;
     private final Counter liveReads;
     @AutoClose private final Shop shop;
@@ -1256,7 +1258,7 @@ class ReleaseSaleIT {
                         """)
                 .param("id", event.value())
                 .update();
-        history.deleteOld();
+        housekeeping.tidy(history);
         assertThat(admin.get(path + "/entries").number("/page/totalElements")).isZero();
     }
 

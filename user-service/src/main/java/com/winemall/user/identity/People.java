@@ -1,5 +1,8 @@
 package com.winemall.user.identity;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -22,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Identified people, also those who have left. Of their identity, only a keyed hash is kept.
 @Component
-class People {
+class People implements KeepsRows {
 
     /// How long a person is remembered after deleting the last account. It is longer than any sale
     /// or campaign.
@@ -87,23 +90,22 @@ class People {
         return change;
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    @Transactional
-    void forgetThoseWhoLeft() {
-        var now = clock.instant();
-        jdbc.sql(
-                        """
-                        update person
-                        set left_at = :now
-                        where left_at is null
-                          and not exists (select 1
-                                          from member
-                                          where member.identity_hash = person.identity_hash)
-                        """)
-                .param("now", utc(now))
-                .update();
-        jdbc.sql("delete from person where left_at <= :before")
-                .param("before", utc(now.minus(REMEMBERED_FOR)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.removedBy(People::noteThoseWhoLeft, Duration.ZERO), OldRows.in("person", "left_at <= :before", REMEMBERED_FOR));
     }
+
+private static int noteThoseWhoLeft(JdbcClient jdbc, Instant now, int max) {
+return jdbc.sql("""
+    update person
+    set left_at = :now
+    where identity_hash = any(array(
+        select identity_hash
+        from person
+        where left_at is null
+          and not exists (select from member where member.identity_hash = person.identity_hash)
+        limit :max
+        for update skip locked))
+    """).param("now", utc(now)).param("max", max).update();
+}
 }

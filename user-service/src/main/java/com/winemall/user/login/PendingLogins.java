@@ -1,5 +1,8 @@
 package com.winemall.user.login;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.secret.Secret;
@@ -17,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Keeps a login at a provider between two requests of a browser: first its [Authorization], then
 /// an [Identity] that has no account yet. Each can be taken once.
 @Component
-class PendingLogins {
+class PendingLogins implements KeepsRows {
 
     static final Duration LIFETIME = Duration.ofMinutes(10);
 
@@ -68,10 +71,8 @@ class PendingLogins {
                 "This login was not started in this browser, or has expired; begin it again");
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void deleteExpired() {
-        jdbc.sql("delete from provider_login where expires_at <= :now")
-                .param("now", utc(clock.instant()))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("provider_login", "expires_at <= :before", Duration.ZERO));
     }
 }

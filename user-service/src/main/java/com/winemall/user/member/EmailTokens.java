@@ -1,5 +1,8 @@
 package com.winemall.user.member;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -19,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /// Tokens for links in mails. Owning the token proves access to the mailbox.
 @Component
-public class EmailTokens {
+public class EmailTokens implements KeepsRows {
 
     /// The most tokens for one purpose that a member can have at a time, so that a stranger cannot
     /// flood a mailbox.
@@ -116,11 +119,9 @@ public class EmailTokens {
                 .update();
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void deleteExpired() {
-        jdbc.sql("delete from email_token where expires_at <= :now")
-                .param("now", utc(clock.instant()))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("email_token", "expires_at <= :before", Duration.ZERO));
     }
 
     /// Each has a quota of its own, so that a stranger cannot keep staff from helping a customer.

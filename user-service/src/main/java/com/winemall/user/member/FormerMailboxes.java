@@ -1,5 +1,7 @@
 package com.winemall.user.member;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.bytes;
 
@@ -16,7 +18,7 @@ import org.springframework.stereotype.Component;
 /// Mailboxes that accounts had and gave up, as keyed hashes. A new account with one of them cannot
 /// take part in sales and campaigns that are already open, and an import does not bring them back.
 @Component
-public class FormerMailboxes {
+public class FormerMailboxes implements KeepsRows {
 
     /// How long a mailbox is remembered. It is longer than any sale or campaign.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
@@ -60,11 +62,9 @@ public class FormerMailboxes {
                 .set();
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void forgetOld() {
-        jdbc.sql("delete from former_mailbox where left_at <= :before")
-                .param("before", utc(clock.instant().minus(REMEMBERED_FOR)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("former_mailbox", "left_at <= :before", REMEMBERED_FOR));
     }
 
     private byte[] hash(EmailAddress email) {

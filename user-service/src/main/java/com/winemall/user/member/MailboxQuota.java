@@ -1,5 +1,8 @@
 package com.winemall.user.member;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.user.secret.ServiceSecret;
@@ -13,7 +16,7 @@ import org.springframework.stereotype.Component;
 /// Limits the links to addresses that are not confirmed. One mailbox has any number of addresses,
 /// so a stranger could otherwise flood it by signing up with each.
 @Component
-class MailboxQuota {
+class MailboxQuota implements KeepsRows {
 
     static final int LINKS_MAX = 10;
 
@@ -55,10 +58,8 @@ class MailboxQuota {
                 == 1;
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void deleteExpired() {
-        jdbc.sql("delete from mailbox_quota where since <= :before")
-                .param("before", utc(clock.instant().minus(PERIOD)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("mailbox_quota", "since <= :before", PERIOD));
     }
 }

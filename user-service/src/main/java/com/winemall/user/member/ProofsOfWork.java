@@ -1,5 +1,8 @@
 package com.winemall.user.member;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.web.ProblemException;
@@ -29,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// [ALTCHA](https://altcha.org). A challenge is signed for one e-mail address, and its solution
 /// opens one account. Otherwise that account could be deleted and opened again for free.
 @Component
-class ProofsOfWork {
+class ProofsOfWork implements KeepsRows {
 
     private static final Logger log = LoggerFactory.getLogger(ProofsOfWork.class);
     private static final Duration VALID_FOR = Duration.ofMinutes(10);
@@ -84,11 +87,9 @@ class ProofsOfWork {
         }
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void deleteExpired() {
-        jdbc.sql("delete from spent_challenge where spent_at < :before")
-                .param("before", utc(clock.instant().minus(SPENT_KEPT_FOR)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("spent_challenge", "spent_at < :before", SPENT_KEPT_FOR));
     }
 
     private ProblemException proofRequired(EmailAddress email) {

@@ -1,5 +1,8 @@
 package com.winemall.user.password;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.secret.Sha256;
@@ -25,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// the time a comparison ends, the attempt is refused without revealing its result. So parallel
 /// attempts get no more answers than sequential ones.
 @Component
-public class LoginAttempts {
+public class LoginAttempts implements KeepsRows {
 
     private static final Logger log = LoggerFactory.getLogger(LoginAttempts.class);
 
@@ -122,11 +125,9 @@ public class LoginAttempts {
                 .update();
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void deleteExpired() {
-        jdbc.sql("delete from password_guess where last_at < :before")
-                .param("before", utc(clock.instant().minus(FORGOTTEN_AFTER)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("password_guess", "last_at < :before", FORGOTTEN_AFTER));
     }
 
     private static RetryLater locked(Duration remaining) {

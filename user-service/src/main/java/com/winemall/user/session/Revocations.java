@@ -1,5 +1,7 @@
 package com.winemall.user.session;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -21,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// The access tokens that were revoked before they expired. They belong to earlier versions of
 /// members, and to logins that have ended. Each gateway reads the news every second.
 @Component
-public class Revocations {
+public class Revocations implements KeepsRows {
 
     /// A revocation is kept for longer than any access token lives, including those for load tests.
     private static final Duration KEPT_FOR = Duration.ofMinutes(65);
@@ -108,10 +110,8 @@ public class Revocations {
                 .list();
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    void deleteExpired() {
-        jdbc.sql("delete from token_revocation where revoked_at < :before")
-                .param("before", utc(clock.instant().minus(KEPT_FOR)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("token_revocation", "revoked_at < :before", KEPT_FOR));
     }
 }

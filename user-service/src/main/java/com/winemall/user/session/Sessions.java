@@ -1,5 +1,7 @@
 package com.winemall.user.session;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -30,7 +32,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// login, a row of `refresh_family`, is then ended. [Revocations] lists each login that has ended,
 /// so its access tokens end with it.
 @Component
-public class Sessions {
+public class Sessions implements KeepsRows {
 
     private static final Logger log = LoggerFactory.getLogger(Sessions.class);
     private static final Duration REPEATABLE_FOR = Duration.ofSeconds(30);
@@ -198,23 +200,12 @@ public class Sessions {
                 .list();
     }
 
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    @Transactional
-    void deleteExpired() {
-        var now = clock.instant();
-        jdbc.sql("delete from refresh_token where expires_at <= :now")
-                .param("now", utc(now))
-                .update();
-        jdbc.sql(
-                        """
-                        delete from refresh_family family
-                        where created_at <= :before
-                          and not exists (select 1
-                                          from refresh_token
-                                          where family_id = family.id)
-                        """)
-                .param("before", utc(now.minus(TOKEN_LIFETIME)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("refresh_token", "expires_at <= :before", Duration.ZERO),OldRows.in("refresh_family", """
+created_at <= :before
+and not exists (select from refresh_token where family_id = refresh_family.id)
+""", TOKEN_LIFETIME));
     }
 
     /// @param logins a condition on the logins that end

@@ -1,5 +1,6 @@
 package com.winemall.user.password;
 
+import com.winemall.starter.timer.Housekeeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -14,11 +15,13 @@ class LoginAttemptsIT {
 
     private static final String CLIENT = "203.0.113.7";
 
+    private final Housekeeping housekeeping;
     private final LoginAttempts attempts;
     private final TestClock clock;
     private final JdbcClient jdbc;
 
-    LoginAttemptsIT(LoginAttempts attempts, TestClock clock, JdbcClient jdbc) {
+    LoginAttemptsIT(Housekeeping housekeeping, LoginAttempts attempts, TestClock clock, JdbcClient jdbc) {
+        this.housekeeping = housekeeping;
         this.attempts = attempts;
         this.clock = clock;
         this.jdbc = jdbc;
@@ -32,7 +35,7 @@ class LoginAttemptsIT {
         clock.advance(Duration.ofHours(24).plusSeconds(1));
         attempts.failed("recent@example.test", CLIENT);
 
-        attempts.deleteExpired();
+        housekeeping.tidy(attempts);
 
         assertThat(jdbc.sql("select count(*) from password_guess").query(Integer.class).single())
                 .isEqualTo(1);

@@ -1,5 +1,6 @@
 package com.winemall.user.session;
 
+import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,12 +15,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @UserServiceTest
 class SessionExpiryIT {
 
+    private final Housekeeping housekeeping;
     private final Api api;
     private final Sessions sessions;
     private final TestClock clock;
     private final JdbcClient jdbc;
 
-    SessionExpiryIT(Api api, Sessions sessions, TestClock clock, JdbcClient jdbc) {
+    SessionExpiryIT(Housekeeping housekeeping, Api api, Sessions sessions, TestClock clock, JdbcClient jdbc) {
+        this.housekeeping = housekeeping;
         this.api = api;
         this.sessions = sessions;
         this.clock = clock;
@@ -33,7 +36,7 @@ class SessionExpiryIT {
         var alive = api.refresh(api.login(member.email(), PASSWORD).text("refreshToken"));
         clock.advance(Duration.ofDays(10));
 
-        sessions.deleteExpired();
+        housekeeping.tidy(sessions);
 
         assertThat(count("refresh_family f where f.customer_id = :id", member)).isEqualTo(1);
         assertThat(

@@ -1,5 +1,8 @@
 package com.winemall.starter.deadletter;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.time.Duration;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.bytes;
@@ -27,7 +30,12 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The tables `dead_letter` and `dead_letter_action`.
-final class DeadLetterTable {
+final class DeadLetterTable implements KeepsRows {
+
+/// This is three times as long as the dead-letter topics keep their records in production, so a
+/// deleted dead letter cannot be collected again.
+private static final Duration KEPT_FOR = Duration.ofDays(90);
+
 
     private static final String LETTER =
             """
@@ -156,27 +164,12 @@ final class DeadLetterTable {
         return find(letter.id()).orElseThrow();
     }
 
-    /// Deletes dead letters that were redriven or discarded before this time, with their actions.
-    ///
-    /// @return how many were deleted
-    int deleteSettled(Instant before, int max) {
-        return jdbc.sql(
-                        """
-                        with old as materialized (
-                            select id from dead_letter
-                            where status <> 'WAITING' and given_up_at < :before
-                              and not exists (select from dead_letter_action
-                                              where dead_letter_id = dead_letter.id and at >= :before)
-                            limit :max
-                            for update skip locked),
-                        actions as (
-                            delete from dead_letter_action using old where dead_letter_id = old.id)
-                        delete from dead_letter using old where dead_letter.id = old.id
-                        """)
-                .param("before", utc(before))
-                .param("max", max)
-                .update();
-    }
+/// A dead letter that still waits is never deleted.
+@Override public List<OldRows> oldRows() { return List.of(OldRows.in("dead_letter", """
+status <> 'WAITING' and given_up_at < :before
+and not exists (select from dead_letter_action
+                where dead_letter_id = dead_letter.id and at >= :before)
+""", KEPT_FOR));}
 
     /// Number of waiting dead letters by topic and consumer.
     List<Waiting> waiting() {

@@ -1,5 +1,7 @@
 package com.winemall.starter.idempotency;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.SqlArrays.bytes;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -19,12 +21,12 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// The table `idempotency_key`.
-public class StoredAnswers {
+public class StoredAnswers implements KeepsRows {
 
     /// The API promises to remember a key for one day; the second day is a safety margin.
     static final Duration KEPT_FOR = Duration.ofDays(2);
 
-    static final int BATCH_MAX = 5_000;
+    
 
     private final JdbcClient jdbc;
 
@@ -126,24 +128,9 @@ public class StoredAnswers {
                 .update();
     }
 
-    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
-    void deleteOld() {
-        int deleted;
-        do {
-            deleted =
-                    jdbc.sql(
-                                    """
-                                    delete from idempotency_key
-                                    where (person, key) in (
-                                        select person, key
-                                        from idempotency_key
-                                        where created_at < now() - :age * interval '1 second'
-                                        limit :rowsMax)
-                                    """)
-                            .param("age", KEPT_FOR.toSeconds())
-                            .param("rowsMax", BATCH_MAX)
-                            .update();
-        } while (deleted == BATCH_MAX);
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("idempotency_key", "created_at < :before", KEPT_FOR));
     }
 
     private static StoredAnswer answer(ResultSet row, int number) throws SQLException {

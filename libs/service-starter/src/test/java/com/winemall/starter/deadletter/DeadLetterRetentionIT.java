@@ -1,5 +1,7 @@
 package com.winemall.starter.deadletter;
 
+import java.util.List;
+import com.winemall.starter.timer.Housekeeping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.test.Backends;
@@ -22,13 +24,12 @@ class DeadLetterRetentionIT {
                 new DriverManagerDataSource(Backends.get().freshDatabase(), "postgres", "postgres");
         Flyway.configure().dataSource(database).locations("classpath:db/starter").load().migrate();
         var jdbc = JdbcClient.create(database);
-        add(jdbc, 600, "REDRIVEN", 91);
+        add(jdbc, Housekeeping.BATCH_MAX + 100, "REDRIVEN", 91);
         add(jdbc, 1, "DISCARDED", 91);
         add(jdbc, 1, "REDRIVEN", 89);
         add(jdbc, 1, "WAITING", 91);
 
-        new DeadLetterRetention(new DeadLetterTable(jdbc, UUID::randomUUID), Clock.systemUTC())
-                .deleteOld();
+        new Housekeeping(List.of(), jdbc, Clock.systemUTC()).tidy(new DeadLetterTable(jdbc, UUID::randomUUID));
 
         assertThat(jdbc.sql("select status from dead_letter").query(String.class).list())
                 .containsExactlyInAnyOrder("REDRIVEN", "WAITING");

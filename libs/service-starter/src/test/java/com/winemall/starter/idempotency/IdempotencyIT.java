@@ -1,5 +1,7 @@
 package com.winemall.starter.idempotency;
 
+import org.springframework.beans.factory.annotation.Autowired;
+import com.winemall.starter.timer.Housekeeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +28,7 @@ import org.springframework.transaction.support.TransactionOperations;
 class IdempotencyIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    @Autowired private Housekeeping housekeeping;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
     private final StoredAnswers answers;
@@ -219,7 +222,7 @@ class IdempotencyIT {
         age(key, StoredAnswers.KEPT_FOR.plusMinutes(1));
         age(recent, StoredAnswers.KEPT_FOR.minusMinutes(1));
 
-        answers.deleteOld();
+        housekeeping.tidy(answers);
 
         assertThat(with(anna, recent).post("/effects", effect(1)).status()).isEqualTo(201);
         assertThat(created()).as("the recent one was replayed").isEqualTo(2);
@@ -230,7 +233,7 @@ class IdempotencyIT {
 
     @Test
     void all_old_answers_are_deleted() {
-        int many = StoredAnswers.BATCH_MAX * 2 + 1;
+        int many = Housekeeping.BATCH_MAX * 2 + 1;
         jdbc.sql(
                         """
                         insert into idempotency_key (person, key, fingerprint, status, body,
@@ -241,7 +244,7 @@ class IdempotencyIT {
                 .param("many", many)
                 .update();
 
-        answers.deleteOld();
+        housekeeping.tidy(answers);
 
         assertThat(
                         jdbc.sql("select count(*) from idempotency_key where person = 'old'")

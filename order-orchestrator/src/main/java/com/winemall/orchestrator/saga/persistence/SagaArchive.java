@@ -1,5 +1,7 @@
 package com.winemall.orchestrator.saga.persistence;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -19,7 +21,7 @@ import org.springframework.stereotype.Repository;
 /// the years. One row of each stays in `archived_saga`, from which the saga is restored if a
 /// message about its order arrives (ADR 70).
 @Repository
-class SagaArchive {
+class SagaArchive implements KeepsRows {
 
     /// The log entries of all sagas, archived or not. It is meant to be filtered by `order_id`.
     static final String LOG_ENTRIES =
@@ -36,39 +38,30 @@ class SagaArchive {
             """;
 
     private static final Duration KEPT_FOR = Duration.ofDays(90);
-    private static final int BATCH_MAX = 500;
+    
 
     private final JdbcClient jdbc;
-    private final Clock clock;
+    
 
-    SagaArchive(JdbcClient jdbc, Clock clock) {
+    SagaArchive(JdbcClient jdbc) {
         this.jdbc = jdbc;
-        this.clock = clock;
+        
     }
 
-    /// The first run waits until a rolling update is over, because instances of earlier versions do
-    /// not know the archive.
-    @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
-    void archiveOld() {
-        var before = clock.instant().minus(KEPT_FOR);
-        var archived = archive(before, new UUID(0, 0));
-        while (archived.size() == BATCH_MAX) {
-            archived = archive(before, archived.getLast());
-        }
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.removedBy(SagaArchive::archive, KEPT_FOR).rarely());
     }
 
     /// Commands, resends, stale replies and the names and notes of operators are not kept.
-    ///
-    /// @param after the last order of the batch before
-    /// @return the archived orders, sorted by id
-    private List<UUID> archive(Instant before, UUID after) {
+    private static int archive(JdbcClient jdbc, Instant before, int max) {
         return jdbc.sql(
                         """
                         with old as (
                             delete from saga
                             where order_id = any(array(
                                 select order_id from saga
-                                where order_id > :after and updated_at < :before and ended_at is not null
+                                where updated_at < :before and ended_at is not null
                                 order by order_id
                                 limit :max
                                 for update skip locked))
@@ -94,13 +87,10 @@ class SagaArchive {
                                    version, order_placed, data, created_at, updated_at, ended_at,
                                    coalesce(timeline, '[]')
                             from old left join timelines using (order_id))
-                        select order_id from old order by order_id
+                        select count(*) from old
                         """)
                 .param("before", utc(before))
-                .param("after", after)
-                .param("max", BATCH_MAX)
-                .query((row, _) -> row.getObject("order_id", UUID.class))
-                .list();
+                .param("max", max).query(Integer.class).single();
     }
 
     /// Moves sagas back into `saga` and `saga_log`, in the caller's transaction. Sagas that another

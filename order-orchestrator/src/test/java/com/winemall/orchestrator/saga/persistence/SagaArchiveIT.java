@@ -1,5 +1,6 @@
 package com.winemall.orchestrator.saga.persistence;
 
+import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.orchestrator.OtherServices.WINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -44,6 +45,7 @@ class SagaArchiveIT {
 
     private static final PricedLine BOTTLE = new PricedLine(WINE, "Almaviva", 30_000, 1);
 
+    @Autowired private Housekeeping housekeeping;
     private final SagaArchive archive;
     private final SagaHandler handler;
     private final SagaQueries queries;
@@ -162,7 +164,7 @@ class SagaArchiveIT {
                         "update saga set updated_at = updated_at - ? * interval '1 day' where order_id = ?")
                 .params(days, order.orderId().value())
                 .update();
-        archive.archiveOld();
+        housekeeping.tidy(archive);
     }
 
     private int rows(String table, OrderPlaced order) {

@@ -1,5 +1,8 @@
 package com.winemall.order.sales.entry;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
+import java.time.Duration;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
@@ -19,10 +22,10 @@ import org.springframework.stereotype.Repository;
 
 /// The table `sale_entry`, and the customers who hold units of a release.
 @Repository
-public class EntryHistory {
+public class EntryHistory implements KeepsRows {
 
-    private static final String KEPT_AFTER_THE_END = "30 days";
-    private static final int DELETED_AT_ONCE = 10_000;
+    private static final Duration KEPT_AFTER_THE_END = Duration.ofDays(30);
+    
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
@@ -57,7 +60,7 @@ public class EntryHistory {
                 .param("orders", texts(results, EntryDecided::orderId))
                 .param("numbers", texts(results, EntryDecided::number))
                 .param("times", texts(results, EntryDecided::decidedAt))
-                .param("kept", KEPT_AFTER_THE_END)
+                .param("kept", KEPT_AFTER_THE_END.toString())
                 .update();
     }
 
@@ -139,26 +142,9 @@ public class EntryHistory {
                 .single();
     }
 
-    /// Deletes the entries of releases that ended more than 30 days ago.
-    @Scheduled(fixedDelayString = "10m", initialDelayString = "1m")
-    public void deleteOld() {
-        int deleted;
-        do {
-            deleted =
-                    jdbc.sql(
-                                    """
-                                    delete from sale_entry
-                                    where ctid = any(array(
-                                        select entry.ctid
-                                        from sale
-                                        join sale_entry entry on entry.sale_id = sale.id
-                                        where sale.ends_at < now() - :kept::interval
-                                        limit :max))
-                                    """)
-                            .param("kept", KEPT_AFTER_THE_END)
-                            .param("max", DELETED_AT_ONCE)
-                            .update();
-        } while (deleted == DELETED_AT_ONCE);
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("sale_entry", "sale_id = any(array(select id from sale where ends_at < :before))", KEPT_AFTER_THE_END));
     }
 
     /// @param outcome a string instead of an [EntryOutcome], because a newer version of this

@@ -1,5 +1,7 @@
 package com.winemall.order.sales.review;
 
+import com.winemall.starter.timer.OldRows;
+import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
@@ -31,7 +33,7 @@ import org.springframework.stereotype.Repository;
 /// The table `order_review`. Each change of a paid order of a reviewed release makes its row due
 /// for [ReviewCalls].
 @Repository
-class Reviews implements OrderBatchListener, PayerListener {
+class Reviews implements OrderBatchListener, PayerListener, KeepsRows {
 
     /// Rows are kept for longer than the orders of a release take to leave the shop.
     private static final Duration KEPT_FOR = Duration.ofDays(90);
@@ -236,11 +238,9 @@ class Reviews implements OrderBatchListener, PayerListener {
                 .list();
     }
 
-    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
-    void deleteOld() {
-        jdbc.sql("delete from order_review where created_at < :before")
-                .param("before", utc(clock.instant().minus(KEPT_FOR)))
-                .update();
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(OldRows.in("order_review", "created_at < :before", KEPT_FOR));
     }
 
     record Due(OrderId orderId, SaleId eventId, boolean isCardKnown, long revision) {}
