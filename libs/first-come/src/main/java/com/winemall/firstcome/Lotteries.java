@@ -35,7 +35,7 @@ public class Lotteries {
         return new Lottery(secret);
     }
 
-    /// Returns empty for a pool that was planned by a version without lotteries.
+    /// Returns empty for a pool that has no lottery.
     public Optional<Lottery> of(UUID poolId) {
         return known.get(poolId, this::read);
     }

@@ -18,25 +18,20 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param limits `wide` allows one address to act as thousands of customers; `production` has the
 ///   real limits
 /// @param adultCheck `OFF`, `ORDER` or `ACCESS`: what needs a proof of age
-/// @param oneProcess whether all services share one process; absent if an older version started the
-///   mall, which always had one process for each
+/// @param oneProcess whether all services share one process
 /// @param scale number of instances by service; services with one instance are absent
 public record Settings(
         int port,
         Duration paymentWindow,
         Duration reservationWindow,
         String limits,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) String adultCheck,
+         String adultCheck,
         boolean oneProcess,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Integer> scale) {
+         Map<String, Integer> scale) {
 
-    /// Settings stored by an older version lack newer fields.
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
-    public static final Settings DEFAULT =
+public static final Settings DEFAULT =
             new Settings(
                     8080,
                     Duration.ofMinutes(5),
@@ -47,7 +42,7 @@ public record Settings(
                     Map.of());
 
     public Settings {
-        adultCheck = adultCheck.isEmpty() ? "OFF" : adultCheck;
+        
         scale = Map.copyOf(scale);
     }
 

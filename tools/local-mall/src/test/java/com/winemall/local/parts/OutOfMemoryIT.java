@@ -23,7 +23,7 @@ class OutOfMemoryIT {
 
     @Test
     void the_process_of_an_image_exits_without_direct_memory() throws Exception {
-        assertExitsWith(List.of("@" + Path.of("../images/jvm.options").toAbsolutePath()));
+        assertExitsWith(List.of("@" + Path.of("../../deploy/images/jvm.options").toAbsolutePath()));
     }
 
     private void assertExitsWith(List<String> options) throws Exception {

@@ -18,22 +18,12 @@ class ProductionOrders {
     private final JdbcClient database;
     private final JsonMapper json;
 
-    ProductionOrders(JdbcClient database, JsonMapper json, Journal journal) {
+    ProductionOrders(JdbcClient database, JsonMapper json) {
         this.database = database;
         this.json = json;
-        journal.importOnce(
-                "factory/orders.jsonl",
-                line -> {
-                    var imported = json.readValue(line, Imported.class);
-                    insert(imported.key(), imported.order());
-                    save(imported.order());
-                });
-    }
+        }
 
-    /// An order has a line for each of its changes.
-    private record Imported(String key, ProductionOrder order) {}
-
-    /// Returns the order that the key was first used for.
+/// Returns the order that the key was first used for.
     ///
     /// @throws org.springframework.web.ErrorResponseException if that was another request
     ProductionOrder accept(String key, ProductionOrder order) {

@@ -73,9 +73,7 @@ record PaymentIntent(
         requireNonNull(status);
         requireNonNull(createdAt);
         requireNonNull(updatedAt);
-        // Intents of earlier versions have none.
-        aftermath = Objects.requireNonNullElse(aftermath, Aftermath.NONE);
-    }
+        requireNonNull(aftermath);}
 
     /// Decides about a movement. Pure: no clock and no I/O.
     ///

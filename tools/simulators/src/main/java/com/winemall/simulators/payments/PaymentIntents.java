@@ -33,15 +33,13 @@ class PaymentIntents {
             JsonMapper json,
             Clock clock,
             CheckoutSessions sessions,
-            Behaviour behaviour,
-            Journal journal) {
+            Behaviour behaviour) {
         this.database = database;
         this.json = json;
         this.clock = clock;
         this.sessions = sessions;
         this.behaviour = behaviour;
-        journal.importOnce("payments/ledger.jsonl", line -> save(json.readValue(line, Call.class)));
-    }
+        }
 
     /// One call and its answer.
     ///

@@ -18,12 +18,10 @@ class Emails {
     private final JdbcClient database;
     private final JsonMapper json;
 
-    Emails(JdbcClient database, JsonMapper json, Journal journal) {
+    Emails(JdbcClient database, JsonMapper json) {
         this.database = database;
         this.json = json;
-        journal.importOnce(
-                "mailbox/mails.jsonl", line -> add(json.readValue(line, ReceivedEmail.class)));
-    }
+        }
 
     void add(ReceivedEmail email) {
         var number =

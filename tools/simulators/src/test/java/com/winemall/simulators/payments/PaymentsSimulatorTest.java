@@ -457,27 +457,6 @@ class PaymentsSimulatorTest {
         assertThat(ledger()).isEqualTo("39000 39000 0 0 in 3");
     }
 
-    @Test
-    void the_journal_of_an_older_version_is_imported() throws IOException {
-        stop();
-        var journal = Files.createDirectories(data.resolve("payments")).resolve("ledger.jsonl");
-        Files.writeString(
-                journal,
-                """
-                {"key":"k-1","request":"o-1: authorize 39000, attempt 1, tok_ok","intent":{"id":"o-1","amount":39000,"status":"AUTHORIZED","attempt":1,"authorized":39000,"captured":0,"voided":0,"refunded":0,"createdAt":"2026-01-01T00:00:00Z","updatedAt":"2026-01-01T00:00:00Z"}}
-                {"key":"k-2","request":"o-1: refund 39000","refusal":"NOT_CAPTURED"}
-                {"key":"k-3","request":"o-1: capt\
-                """);
-
-        start();
-
-        assertThat(journal).doesNotExist();
-        assertThat(ledger()).isEqualTo("39000 0 0 0 in 1");
-        assertThat(refund("k-2", "o-1").code()).isEqualTo("NOT_CAPTURED");
-        assertThat(capture("k-3", "o-1").status()).isEqualTo(200);
-        assertThat(refund("k-4", "o-1").status()).isEqualTo(200);
-    }
-
     private Reply authorize(String key, String id, int attempt, String token) {
         return simulator.post(
                 "/payment-intents/" + id + "/authorization",
