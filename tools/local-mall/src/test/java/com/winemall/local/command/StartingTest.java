@@ -1,5 +1,8 @@
 package com.winemall.local.command;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,7 +55,19 @@ class StartingTest {
         assertThat(late.isRunning()).isFalse();
     }
 
-    /// Runs in this process.
+    @Test
+void a_failure_is_explained_by_the_report_of_this_start() throws IOException {
+var report = "\nDescription:\n\n%s\n\nAction:\n\nUse --fresh\n";
+var file = Files.writeString(directory.resolve("one.log"), report.formatted("An earlier cause"));
+var log = StartLog.fromNowOn(file);
+assertThat(log.explanation()).isEmpty();
+
+Files.writeString(file, report.formatted("Another schema"), StandardOpenOption.APPEND);
+
+assertThat(log.explanation()).isEqualTo("\n  Another schema\n  Use --fresh");
+}
+
+/// Runs in this process.
     private static final class FakePart implements Part {
 
         private final String name;
