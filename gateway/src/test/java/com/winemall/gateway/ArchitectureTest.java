@@ -1,5 +1,7 @@
 package com.winemall.gateway;
 
+import org.springframework.modulith.core.ApplicationModules;
+import org.junit.jupiter.api.Test;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -10,4 +12,6 @@ import com.winemall.test.ArchitectureRules;
 class ArchitectureTest {
 
     @ArchTest static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
+
+@Test void the_modules_use_only_what_they_declare() { ApplicationModules.of(GatewayApplication.class).verify(); }
 }

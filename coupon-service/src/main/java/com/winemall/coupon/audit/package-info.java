@@ -1,5 +1,7 @@
 /// Invariants for the audit of the shop.
+@ApplicationModule(allowedDependencies = {"code"})
 @NullMarked
 package com.winemall.coupon.audit;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

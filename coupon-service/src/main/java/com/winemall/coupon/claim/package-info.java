@@ -1,5 +1,7 @@
 /// Claims: a campaign's coupons in order of arrival, with a queue.
+@ApplicationModule(allowedDependencies = {"campaign", "code"})
 @NullMarked
 package com.winemall.coupon.claim;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

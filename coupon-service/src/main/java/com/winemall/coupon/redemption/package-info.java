@@ -1,5 +1,7 @@
 /// The saga's coupon step: an order redeems a coupon or returns it.
+@ApplicationModule(allowedDependencies = {"campaign", "code"})
 @NullMarked
 package com.winemall.coupon.redemption;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

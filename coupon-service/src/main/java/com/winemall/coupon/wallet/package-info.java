@@ -1,5 +1,7 @@
 /// A customer's coupons.
+@ApplicationModule(allowedDependencies = {"campaign", "code"})
 @NullMarked
 package com.winemall.coupon.wallet;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

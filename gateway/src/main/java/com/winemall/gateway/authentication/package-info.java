@@ -1,5 +1,7 @@
 /// Who is calling: access tokens and session cookies.
+@ApplicationModule(allowedDependencies = {"problem", "ratelimit", "routing"})
 @NullMarked
 package com.winemall.gateway.authentication;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /// Limits how often a customer and an address may call.
+@ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.gateway.ratelimit;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

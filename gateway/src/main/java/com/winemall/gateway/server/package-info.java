@@ -1,5 +1,7 @@
 /// How the web server accepts connections and requests.
+@ApplicationModule(allowedDependencies = {"authentication", "problem", "ratelimit", "tracing"})
 @NullMarked
 package com.winemall.gateway.server;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /// The gateway's copy of the merchant's settings (ADR 61).
+@ApplicationModule(allowedDependencies = {"routing"})
 @NullMarked
 package com.winemall.gateway.settings;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

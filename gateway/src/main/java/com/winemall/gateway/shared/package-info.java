@@ -1,6 +1,8 @@
 /// Answers of the API that are the same for all visitors. The gateway reads each once a second at
 /// most, however many pages want it (ADR 52).
+@ApplicationModule(allowedDependencies = {"authentication", "problem", "ratelimit", "routing"})
 @NullMarked
 package com.winemall.gateway.shared;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /// One trace for each request, from the gateway to the last service.
+@ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.gateway.tracing;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
