@@ -39,6 +39,7 @@
     <module>deploy/all-in-one</module>
     <module>tools/simulators</module>
     <module>tools/local-mall</module>
+    <module>testing/whole-shop</module>
     <module>deploy/k8s</module>
   </modules>
 

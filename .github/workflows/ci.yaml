@@ -104,7 +104,7 @@ jobs:
           cache: maven
       - run: deploy/images/build
       - run: docker pull --quiet postgres:18 && docker pull --quiet apache/kafka:4.2.1 && docker pull --quiet valkey/valkey:9
-      - run: mvn --batch-mode --no-transfer-progress -Pcontainers -pl tools/local-mall -am verify -Dit=ComposeIT
+      - run: mvn --batch-mode --no-transfer-progress -Pcontainers -pl testing/whole-shop -am verify -Dit=ComposeIT
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: bills-of-materials

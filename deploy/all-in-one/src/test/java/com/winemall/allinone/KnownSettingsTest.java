@@ -96,7 +96,7 @@ class KnownSettingsTest {
                 "deploy/compose/update",
                 "deploy/images/build",
                 "deploy/k8s/README.md",
-                "tools/local-mall/pom.xml",
+                "testing/whole-shop/pom.xml",
                 "docs/merchant.md",
                 "docs/settings.md"
             })

@@ -10,20 +10,20 @@ import java.util.List;
 /// Changes the instances of a service without failed requests. A new instance is added to the
 /// gateway's list when it is ready. An old one is removed from the list first, and serves until the
 /// gateway has read it.
-final class Scaling {
+public final class Scaling {
 
     private final Parts parts;
     private final Starting starting;
     private final PrintWriter out;
 
-    Scaling(MallHome home, Parts parts, PrintWriter out) {
+    public Scaling(MallHome home, Parts parts, PrintWriter out) {
         this.parts = parts;
         this.starting = new Starting(home, out);
         this.out = out;
     }
 
     /// Returns when exactly this number of instances runs and all are ready.
-    void scale(String service, int count) {
+    public void scale(String service, int count) {
         var wanted = parts.instances(service, count);
         starting.start(wanted);
         parts.offer(service, wanted);
@@ -36,7 +36,7 @@ final class Scaling {
 
     /// Replaces one instance after the other. An additional instance runs meanwhile, and is stopped
     /// at the end. If a new instance does not become ready, the others go on.
-    void roll(String service) {
+    public void roll(String service) {
         var instances = parts.instances(service);
         var all = parts.instances(service, instances.size() + 1);
         var standIn = all.getLast();

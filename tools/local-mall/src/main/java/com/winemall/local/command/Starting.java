@@ -23,7 +23,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /// Starts parts and waits until each is ready.
-final class Starting {
+public final class Starting {
 
     /// More JVMs than cores would only slow each other down.
     private static final int AT_ONCE = Math.max(2, Runtime.getRuntime().availableProcessors());
@@ -41,7 +41,7 @@ final class Starting {
 
     private boolean canceled;
 
-    Starting(MallHome home, PrintWriter out) {
+    public Starting(MallHome home, PrintWriter out) {
         this.home = home;
         this.out = out;
     }
@@ -50,7 +50,7 @@ final class Starting {
     /// are ready.
     ///
     /// @throws Failure if a port is taken, or a part ends or stands still
-    void start(List<Part> parts) {
+    public void start(List<Part> parts) {
         begin(parts).await();
     }
 
@@ -67,7 +67,7 @@ final class Starting {
     }
 
     /// Restarts running parts with changed settings, and returns when all are ready.
-    void restart(List<Part> parts) {
+    public void restart(List<Part> parts) {
         parts.parallelStream().forEach(Part::restart);
         start(parts);
     }

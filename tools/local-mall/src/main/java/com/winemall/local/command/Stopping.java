@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 
 /// Stops parts in parallel. Parts that do not run are ignored.
-final class Stopping {
+public final class Stopping {
 
     private static final int AT_ONCE = 5;
 
@@ -15,13 +15,13 @@ final class Stopping {
 
     /// Stops the services first, then the servers that they need. Before that, the panel that could
     /// start them again.
-    static void stopAll(Parts parts) {
+    public static void stopAll(Parts parts) {
         parts.faultPanel().stop();
         stopServices(parts);
         stop(parts.foundation());
     }
 
-    static void stopServices(Parts parts) {
+    public static void stopServices(Parts parts) {
         stop(parts.allServices());
     }
 

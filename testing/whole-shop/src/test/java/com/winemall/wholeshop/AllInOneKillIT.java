@@ -1,0 +1,17 @@
+package com.winemall.wholeshop;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/// Kills the servers and the process of all services during orders, payments and a sale event.
+/// `.ci/run` runs the first two; the rush inherits the tag `nightly`.
+@Tag(OpenMall.ONE_PROCESS)
+@Tag("slow")
+class AllInOneKillIT {
+
+    @Nested
+    class OrdersAndPayments extends KillsUnderLoad {}
+
+    @Nested
+    class ARush extends RushKillIT {}
+}

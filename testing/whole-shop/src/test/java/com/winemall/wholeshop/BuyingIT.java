@@ -1,0 +1,112 @@
+package com.winemall.wholeshop;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.wholeshop.OpenMall.eventually;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.Offers;
+import com.winemall.pages.Chromium;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// A customer buys a bottle in a browser, from signing up to the link in the last mail.
+@Tag(OpenMall.ONE_PROCESS)
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class BuyingIT {
+
+    private static final String SHOP = "http://localhost:8080";
+    private static final String PASSWORD = "a long enough password";
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    private final String email = "kim-" + UUID.randomUUID() + "@example.com";
+
+    @Test
+    void a_new_customer_wins_a_bottle_in_a_sale_event_and_pays(Page page) {
+        var offers = new Offers(MALL.client(), MALL.admin());
+        var event = offers.event("Walk", offers.wine("Walk", 3), 3, Map.of("price", 52_000));
+
+        page.navigate(SHOP + "/join");
+        page.getByLabel("Name").fill("Kim");
+        page.getByLabel("Email address").fill(email);
+        page.getByLabel("Password").fill(PASSWORD);
+        click(page, "Create an account");
+        page.waitForURL(SHOP + "/");
+        page.navigate(SHOP + pathInMail(email, "/confirm\\?token=[\\w.-]+"));
+        click(page, "Confirm");
+        assertThat(page.getByText("Your email address is confirmed.")).isVisible();
+
+        page.navigate(SHOP + "/events/" + event);
+        click(page, "Order one bottle");
+        assertHeading(page, "You came 1st. One bottle is set aside for you");
+        click(page, "Pay 52,000 won");
+        page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+        click(page, "Pay");
+        assertHeading(page, "Paid. We are preparing your order");
+        assertThat(page.getByText("You paid 52,000 won.")).isVisible();
+
+        page.navigate(SHOP + pathInMail(email, "/orders/[\\w-]+"));
+        assertHeading(page, "Paid. We are preparing your order");
+        MALL.auditHolds();
+    }
+
+    @Test
+    void an_administrator_kills_the_payment_provider_while_customers_buy(Page page) {
+        page.navigate(SHOP + "/console");
+        page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
+        page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
+        click(page, "Sign in");
+        page.locator("a[href='%s']".formatted(Addresses.FAULT_PANEL)).click();
+        assertThat(page.getByText(Pattern.compile("^Checked at "))).isVisible();
+
+        click(page, "Kill: payment provider");
+        click(page, "Start: payment provider");
+        assertThat(
+                        page.getByRole(
+                                AriaRole.BUTTON,
+                                new Page.GetByRoleOptions()
+                                        .setName("Decline cards: payment provider")))
+                .isVisible();
+
+        assertThat(page.locator("#broken")).hasText("0");
+        assertThat(page.locator("dd").first()).hasText(Pattern.compile("[1-9]\\d*"));
+    }
+
+    static void click(Page page, String button) {
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button).setExact(true))
+                .click();
+    }
+
+    static void assertHeading(Page page, String name) {
+        assertThat(page.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setName(name)))
+                .isVisible();
+    }
+
+    /// The path of a mailed link to the shop.
+    ///
+    /// @param path a regular expression
+    static String pathInMail(String email, String path) {
+        var mailbox = new Mailbox(Addresses.MAILBOX);
+        var link = Pattern.compile(Pattern.quote(OpenMall.SHOP_URL) + "(" + path + ")");
+        return eventually()
+                .until(
+                        () ->
+                                mailbox.newest(100).stream()
+                                        .filter(mail -> mail.to().equals(email))
+                                        .flatMap(mail -> link.matcher(mail.text()).results())
+                                        .map(found -> found.group(1))
+                                        .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,483 @@
+package com.winemall.wholeshop;
+
+import static com.winemall.wholeshop.OpenMall.TIMEOUT;
+import static com.winemall.wholeshop.OpenMall.eventually;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Customer;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.Ledger;
+import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.Offers;
+import com.winemall.local.parts.Part;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/// Kills parts of the mall (SIGKILL) during 500 orders or 200 payments, and starts them again.
+/// Every order has to end as expected, the audit to hold, and no customer to get a mail twice or a
+/// wrong charge.
+///
+/// Groups of parts are killed during orders, one group after the other, and the one process during
+/// payments. `-Dmall.all=true` also kills groups during payments, and each part alone. With several
+/// instances of each service (see [OpenMall]) the first one is killed. Skipped if another program,
+/// such as a running mall, uses the mall's ports.
+abstract class KillsUnderLoad {
+
+    private static final int CUSTOMERS = 50;
+    private static final int ORDERS_EACH = 10;
+    private static final int SCARCE_EACH = 4;
+    private static final int SCARCE_UNITS = 100;
+    private static final int PLACED_BEFORE_A_KILL = 120;
+    private static final int AT_ONCE = 64;
+    private static final int TO_PAY_EACH = 4;
+    private static final int PAID_BEFORE_A_KILL = 60;
+
+    /// More mails than one test causes.
+    private static final int MAILS_MAX = 5 * CUSTOMERS * ORDERS_EACH;
+
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
+
+    private static final Ledger LEDGER = new Ledger(Addresses.PAYMENTS);
+    private static final Mailbox MAILBOX = new Mailbox(Addresses.MAILBOX);
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    private static MallClient mall;
+    private static String admin;
+
+    @BeforeEach
+    void logIn() {
+        mall = MALL.client();
+        admin = MALL.admin();
+    }
+
+    @ParameterizedTest
+    @MethodSource("victimsOfOrders")
+    void every_order_ends_and_no_mail_is_sent_twice_when_parts_are_killed(
+            List<List<String>> victims) {
+        var crowd = Crowd.gather();
+        MAILBOX.empty();
+        var placed = new AtomicInteger();
+
+        Map<String, Wish> wishes;
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            try {
+                var placing = crowd.placeAll(threads, placed);
+                killAndStart(victims, placed, PLACED_BEFORE_A_KILL);
+                wishes = placing.join();
+            } finally {
+                // After a failure, stops the requests that are still repeated.
+                threads.shutdownNow();
+            }
+        }
+
+        assertThat(wishes).hasSize(CUSTOMERS * ORDERS_EACH);
+        eventually(TIMEOUT).untilAsserted(() -> assertThat(pending(crowd)).isEmpty());
+        var orders = crowd.orders();
+        assertThat(orders.keySet()).isEqualTo(wishes.keySet());
+        assertThat(outcomes(orders, wishes)).isEqualTo(Crowd.expectedOutcomes());
+        MALL.auditHolds();
+        eventually(TIMEOUT).untilAsserted(() -> assertThat(untold(orders.keySet())).isEmpty());
+        assertThat(mailsPerOrder(orders.keySet()).values()).allMatch(mails -> mails == 1);
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("victimsOfPayments")
+    void every_payment_settles_once_when_parts_are_killed(List<List<String>> victims) {
+        var before = LEDGER.totals();
+        var payers = Payers.gather();
+        var paid = new AtomicInteger();
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            try {
+                var paying = payers.payAll(threads, paid);
+                killAndStart(victims, paid, PAID_BEFORE_A_KILL);
+                paying.join();
+            } finally {
+                threads.shutdownNow();
+            }
+        }
+
+        eventually(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(payers.statuses())
+                                .isEqualTo(Map.of("PREPARING", (long) payers.orders().size())));
+        var now = LEDGER.totals();
+        assertThat(now.captured() - before.captured()).isEqualTo(payers.total());
+        assertThat(now.held() - before.held()).isZero();
+        assertThat(now.refunded() - before.refunded()).isZero();
+        MALL.auditHolds();
+    }
+
+    static Stream<List<List<String>>> victimsOfOrders() {
+        if (!MALL.parts().areSeparate()) {
+            return Stream.of(List.of(List.of("redis", "postgres"), List.of("kafka", "gateway")));
+        }
+        return togetherOrAlone(
+                List.of(
+                        List.of("redis", "postgres", "order-service", "coupon-service"),
+                        List.of(
+                                "kafka",
+                                "user-service",
+                                "order-orchestrator",
+                                "product-service",
+                                "notification-service",
+                                "gateway")));
+    }
+
+    static Stream<List<List<String>>> victimsOfPayments() {
+        if (!MALL.parts().areSeparate()) {
+            return Stream.of(List.of(List.of("gateway")));
+        }
+        return Boolean.getBoolean("mall.all")
+                ? togetherOrAlone(
+                        List.of(List.of("kafka", "order-service"), List.of("postgres", "payments")))
+                : Stream.empty();
+    }
+
+    /// @param groups the parts of each group in the order in which they are started again
+    private static Stream<List<List<String>>> togetherOrAlone(List<List<String>> groups) {
+        var alone =
+                Boolean.getBoolean("mall.all")
+                        ? groups.stream().flatMap(List::stream).map(it -> List.of(List.of(it)))
+                        : Stream.<List<List<String>>>empty();
+        return Stream.concat(Stream.of(groups), alone);
+    }
+
+    /// @param done number of requests that are finished
+    /// @param between number of further finished requests before the next group is killed
+    private static void killAndStart(List<List<String>> groups, AtomicInteger done, int between) {
+        int enough = 0;
+        for (var victims : groups) {
+            enough += between;
+            int now = enough;
+            await().atMost(TIMEOUT).until(() -> done.get() >= now);
+            var parts = victims.stream().map(MALL::part).toList();
+            parts.forEach(Part::kill);
+            MALL.starting().start(parts);
+        }
+    }
+
+    private static Set<String> pending(Crowd crowd) {
+        return crowd.orders().entrySet().stream()
+                .filter(order -> status(order.getValue()).equals("PENDING"))
+                .map(Map.Entry::getKey)
+                .collect(toSet());
+    }
+
+    private static Map<String, Long> outcomes(
+            Map<String, JsonNode> orders, Map<String, Wish> wishes) {
+        return orders.entrySet().stream()
+                .collect(
+                        groupingBy(
+                                order ->
+                                        wishes.get(order.getKey()) + " " + status(order.getValue()),
+                                counting()));
+    }
+
+    /// Orders whose customers got no mail. A mail that is IN_DOUBT does not count: its instance was
+    /// killed during the call to SES, which may have sent it.
+    private static Map<String, String> untold(Set<String> orders) {
+        var told = mailsPerOrder(orders).keySet();
+        Map<String, String> untold = new HashMap<>();
+        for (var order : orders) {
+            if (told.contains(order)) {
+                continue;
+            }
+            var mails = mailsAbout(order);
+            if (mails.stream().noneMatch(mail -> status(mail).equals("IN_DOUBT"))) {
+                untold.put(order, mails.isEmpty() ? "no mail was written" : mails.toString());
+            }
+        }
+        return untold;
+    }
+
+    private static List<JsonNode> mailsAbout(String order) {
+        return mall.get("/api/notifications?orderId=" + order, admin)
+                .expect(200)
+                .body()
+                .get("content")
+                .valueStream()
+                .toList();
+    }
+
+    private static Map<String, Long> mailsPerOrder(Set<String> orders) {
+        Map<String, Long> mails = new HashMap<>();
+        for (var mail : MAILBOX.newest(MAILS_MAX)) {
+            orders.stream()
+                    .filter(order -> mail.text().contains(order))
+                    .forEach(order -> mails.merge(order, 1L, Long::sum));
+        }
+        return mails;
+    }
+
+    private static String status(JsonNode orderOrMail) {
+        return orderOrMail.get("status").asString();
+    }
+
+    /// What a customer orders.
+    private enum Wish {
+        WITH_COUPON,
+        WITH_ANOTHER_CUSTOMERS_COUPON,
+        SCARCE,
+        TWO_LINES
+    }
+
+    /// 50 customers with 10 orders each: one order with their own coupon, one with another
+    /// customer's coupon, four for a wine that is enough for half of them, and four for two wines.
+    private record Crowd(
+            List<Customer> customers,
+            Map<Customer, String> coupons,
+            String scarce,
+            String plenty,
+            String other) {
+
+        static Crowd gather() {
+            var customers = Customers.make(CUSTOMERS, admin);
+            var offers = new Offers(mall, admin);
+            var campaign = offers.campaign("Crowd", CUSTOMERS);
+            var coupons =
+                    customers.stream()
+                            .collect(
+                                    toMap(
+                                            customer -> customer,
+                                            customer -> offers.claim(campaign, customer)));
+            return new Crowd(
+                    customers,
+                    coupons,
+                    offers.wine("Scarce", SCARCE_UNITS),
+                    offers.wine("Plenty", 100_000),
+                    offers.wine("Other", 100_000));
+        }
+
+        static Map<String, Long> expectedOutcomes() {
+            long all = CUSTOMERS;
+            return Map.of(
+                    "WITH_COUPON NOTPAYED",
+                    all,
+                    "WITH_ANOTHER_CUSTOMERS_COUPON CANCELLED",
+                    all,
+                    "SCARCE NOTPAYED",
+                    (long) SCARCE_UNITS,
+                    "SCARCE STOCK_OUT",
+                    all * SCARCE_EACH - SCARCE_UNITS,
+                    "TWO_LINES NOTPAYED",
+                    all * (ORDERS_EACH - SCARCE_EACH - 2));
+        }
+
+        /// @param placed counts the accepted orders
+        /// @return what was ordered, by order id
+        CompletableFuture<Map<String, Wish>> placeAll(
+                ExecutorService threads, AtomicInteger placed) {
+            var turns = new Semaphore(AT_ONCE);
+            List<CompletableFuture<Map.Entry<String, Wish>>> orders = new ArrayList<>();
+            for (int round = 0; round < ORDERS_EACH; round++) {
+                for (int i = 0; i < customers.size(); i++) {
+                    var customer = customers.get(i);
+                    var next = customers.get((i + 1) % customers.size());
+                    var wish = wish(round);
+                    var body = body(wish, coupons.get(customer), coupons.get(next));
+                    orders.add(
+                            CompletableFuture.supplyAsync(
+                                    () -> {
+                                        turns.acquireUninterruptibly();
+                                        try {
+                                            var id = place(customer, body);
+                                            placed.incrementAndGet();
+                                            return Map.entry(id, wish);
+                                        } finally {
+                                            turns.release();
+                                        }
+                                    },
+                                    threads));
+                }
+            }
+            return CompletableFuture.supplyAsync(
+                    () ->
+                            orders.stream()
+                                    .map(CompletableFuture::join)
+                                    .collect(toMap(Map.Entry::getKey, Map.Entry::getValue)),
+                    threads);
+        }
+
+        /// All orders of these customers, by id.
+        Map<String, JsonNode> orders() {
+            Map<String, JsonNode> orders = new HashMap<>();
+            for (var customer : customers) {
+                mall.get("/api/orders?size=100", customer.accessToken())
+                        .expect(200)
+                        .body()
+                        .get("content")
+                        .forEach(order -> orders.put(order.get("id").asString(), order));
+            }
+            return orders;
+        }
+
+        private static Wish wish(int round) {
+            return switch (round) {
+                case 0 -> Wish.WITH_COUPON;
+                case 1 -> Wish.WITH_ANOTHER_CUSTOMERS_COUPON;
+                default -> round < 2 + SCARCE_EACH ? Wish.SCARCE : Wish.TWO_LINES;
+            };
+        }
+
+        private Map<String, Object> body(Wish wish, String own, String anothers) {
+            return switch (wish) {
+                case WITH_COUPON -> Map.of("lines", List.of(line(plenty)), "couponCode", own);
+                case WITH_ANOTHER_CUSTOMERS_COUPON ->
+                        Map.of("lines", List.of(line(plenty)), "couponCode", anothers);
+                case SCARCE -> Map.of("lines", List.of(line(scarce)));
+                case TWO_LINES -> Map.of("lines", List.of(line(plenty), line(other)));
+            };
+        }
+
+        /// Repeats the request with the same idempotency key until the order is accepted, as a page
+        /// does.
+        private static String place(Customer customer, Map<String, Object> body) {
+            var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
+            long deadline = System.nanoTime() + TIMEOUT.toNanos();
+            while (true) {
+                String refusal;
+                try {
+                    var answer = mall.post("/api/orders", customer.accessToken(), body, key);
+                    if (answer.status() == 202) {
+                        return answer.body().get("id").asString();
+                    }
+                    refusal = answer.toString();
+                    assertThat(answer.status()).as(refusal).isIn(409, 500, 502, 503, 504);
+                } catch (UncheckedIOException e) {
+                    refusal = e.toString();
+                }
+                assertThat(System.nanoTime()).as(refusal).isLessThan(deadline);
+                LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+            }
+        }
+
+        private static Map<String, Object> line(String product) {
+            return Map.of("productId", product, "quantity", 1);
+        }
+    }
+
+    /// 50 customers with 4 unpaid orders each, which they pay with different test cards.
+    ///
+    /// @param orders the customer of each order, by order id
+    private record Payers(Map<String, Customer> orders) {
+
+        /// The last card is used until the payment succeeds.
+        private static final List<List<String>> CARDS =
+                List.of(
+                        List.of("tok_ok"),
+                        List.of("tok_lost_reply"),
+                        List.of("tok_declined", "tok_ok"),
+                        List.of("tok_unavailable", "tok_lost_reply"));
+
+        static Payers gather() {
+            var wine = new Offers(mall, admin).wine("To be paid", 100_000);
+            var body = Map.<String, Object>of("lines", List.of(Crowd.line(wine)));
+            Map<String, Customer> orders = new HashMap<>();
+            for (var customer : Customers.make(CUSTOMERS, admin)) {
+                for (int i = 0; i < TO_PAY_EACH; i++) {
+                    orders.put(Crowd.place(customer, body), customer);
+                }
+            }
+            var payers = new Payers(orders);
+            eventually(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(payers.statuses())
+                                    .isEqualTo(Map.of("NOTPAYED", (long) orders.size())));
+            return payers;
+        }
+
+        long total() {
+            return orders.size() * Offers.PRICE;
+        }
+
+        /// Number of orders in each status.
+        Map<String, Long> statuses() {
+            return orders.values().stream()
+                    .distinct()
+                    .flatMap(customer ->
+                            mall.get("/api/orders?size=100", customer.accessToken())
+                                    .expect(200)
+                                    .body()
+                                    .get("content")
+                                    .valueStream())
+                    .collect(groupingBy(KillsUnderLoad::status, counting()));
+        }
+
+        /// @param paid counts the paid orders
+        CompletableFuture<Void> payAll(ExecutorService threads, AtomicInteger paid) {
+            var turns = new Semaphore(AT_ONCE);
+            var kinds = new AtomicInteger();
+            return CompletableFuture.allOf(
+                    orders.entrySet().stream()
+                            .map(order ->
+                                    CompletableFuture.runAsync(
+                                            () -> {
+                                                turns.acquireUninterruptibly();
+                                                try {
+                                                    var cards =
+                                                            CARDS.get(
+                                                                    kinds.getAndIncrement()
+                                                                            % CARDS.size());
+                                                    pay(order.getKey(), order.getValue(), cards);
+                                                    paid.incrementAndGet();
+                                                } finally {
+                                                    turns.release();
+                                                }
+                                            },
+                                            threads))
+                            .toArray(CompletableFuture[]::new));
+        }
+
+        /// Repeats the payment until the order is paid.
+        private static void pay(String order, Customer customer, List<String> cards) {
+            long deadline = System.nanoTime() + TIMEOUT.toNanos();
+            for (int i = 0; ; i++) {
+                var card = cards.get(Math.min(i, cards.size() - 1));
+                String refusal;
+                try {
+                    var answer =
+                            mall.post(
+                                    "/api/orders/" + order + "/payment",
+                                    customer.accessToken(),
+                                    Map.of("method", "CARD", "token", card));
+                    if (answer.status() == 200
+                            || answer.body().path("orderStatus").asString("").equals("PREPARING")) {
+                        return;
+                    }
+                    refusal = answer.toString();
+                    assertThat(answer.status()).as(refusal).isIn(202, 402, 409, 500, 502, 503, 504);
+                } catch (UncheckedIOException e) {
+                    refusal = e.toString();
+                }
+                assertThat(System.nanoTime()).as(refusal).isLessThan(deadline);
+                LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+            }
+        }
+    }
+}

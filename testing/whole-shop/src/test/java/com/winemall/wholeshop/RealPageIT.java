@@ -1,0 +1,185 @@
+package com.winemall.wholeshop;
+
+import static com.winemall.wholeshop.BuyingIT.assertHeading;
+import static com.winemall.wholeshop.BuyingIT.click;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Cookie;
+import com.winemall.local.bench.RecordedVisit;
+import com.winemall.local.bench.Sale;
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.Customers.Login;
+import com.winemall.local.client.Offers;
+import com.winemall.pages.Chromium;
+import java.net.URI;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Records what a page in Chromium sends, and holds the pages of `./mall bench release` against it.
+/// Up to the answer both send the same, equally often. Afterwards they send the same kinds of
+/// requests: how often the page of an order loads it again depends on how fast the payment is.
+@Tag(OpenMall.ONE_PROCESS)
+@ExtendWith(Chromium.class)
+@Tag("slow")
+class RealPageIT {
+
+    private static final URI SHOP = URI.create("http://localhost:8080");
+    private static final String ORDER = "Order one bottle";
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    private final List<String> sent = new CopyOnWriteArrayList<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
+    private Offers offers;
+    private Login real;
+    private Login generated;
+
+    @BeforeEach
+    void record(Page page) {
+        offers = new Offers(MALL.client(), MALL.admin());
+        var logins = Customers.withLogins(2, 2, MALL.admin());
+        real = logins.get(0);
+        generated = logins.get(1);
+        page.onRequest(request -> {
+            if (request.url().startsWith(SHOP + "/")) {
+                sent.add(
+                        request.method() + " " + request.url().substring(SHOP.toString().length()));
+            }
+        });
+        page.onWebSocket(socket -> {
+            sent.add("GET " + URI.create(socket.url()).getPath());
+            socket.onFrameSent(frame -> sent.add(frame.text()));
+            socket.onFrameReceived(frame -> received.add(frame.text()));
+        });
+    }
+
+    @Test
+    void a_winner_who_pays(Page page) throws Exception {
+        var sale = release(2);
+        setCookies(page, "access", real.accessToken(), Instant.now().plusSeconds(600));
+        open(page, sale);
+        click(page, ORDER);
+        assertHeading(page, "You came 1st. One bottle is set aside for you");
+        click(page, "Pay 39,000 won");
+        page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
+        click(page, "Pay");
+        assertHeading(page, "Paid. We are preparing your order");
+        for (var last : List.of("/refunds", "/timeline")) {
+            page.waitForCondition(() -> sent.stream().anyMatch(it -> it.contains(last)));
+        }
+
+        var bench = shapes(RecordedVisit.of(SHOP, sale, generated, "WITH_TOKEN"));
+
+        var chromium = shapes(sent);
+        assertThat(untilPaying(bench)).containsExactlyInAnyOrderElementsOf(untilPaying(chromium));
+        assertThat(bench).hasSameElementsAs(chromium);
+    }
+
+    @Test
+    void a_customer_with_an_expired_token_who_comes_too_late(Page page) throws Exception {
+        var sale = release(1);
+        setCookies(page, "refresh", real.refreshToken(), Instant.now().minusSeconds(600));
+        // The pushed state would take the button away before the click.
+        page.addInitScript(
+                """
+                const parse = JSON.parse;
+                JSON.parse = (text) => parse(text.replace('"status":"SOLD_OUT"', '"status":"OPEN"'));
+                """);
+        var winner = Customers.make(1, MALL.admin()).getFirst();
+        MALL.client()
+                .post("/api/events/" + sale.id() + "/entries", winner.accessToken(), Map.of())
+                .expect(201);
+        open(page, sale);
+        click(page, ORDER);
+        page.locator(".status-panel.settled").waitFor();
+
+        var bench = RecordedVisit.of(SHOP, sale, generated, "REFRESHING");
+
+        assertThat(shapes(bench)).containsExactlyInAnyOrderElementsOf(shapes(sent));
+    }
+
+    @Test
+    void a_customer_who_logs_in_and_claims_a_coupon(Page page) throws Exception {
+        var name = "Real " + UUID.randomUUID();
+        var sale =
+                new Sale(Sale.Kind.COUPONS, offers.campaign(name, 2), name, "", 2, Instant.now());
+        page.navigate(SHOP + "/login?then=/coupons");
+        page.getByLabel("Email address").fill(real.email());
+        page.getByLabel("Password").fill(real.password());
+        page.evaluate("localStorage.setItem('language', 'en')");
+        click(page, "Sign in");
+        awaitPush(page);
+        var offer = page.locator("li.coupon").filter(new Locator.FilterOptions().setHasText(name));
+        offer.getByRole(AriaRole.BUTTON).click();
+        offer.locator("code").waitFor();
+
+        var bench = RecordedVisit.of(SHOP, sale, generated, "WITH_PASSWORD");
+
+        assertThat(shapes(bench)).containsExactlyInAnyOrderElementsOf(shapes(sent));
+    }
+
+    private Sale release(int bottles) {
+        var wine = offers.wine("Real", bottles);
+        return new Sale(
+                Sale.Kind.RELEASE,
+                offers.event("Real", wine, bottles),
+                "",
+                wine,
+                bottles,
+                Instant.now());
+    }
+
+    private static void setCookies(Page page, String token, String value, Instant expiry) {
+        page.context()
+                .addCookies(
+                        List.of(
+                                new Cookie(token, value).setUrl(SHOP.toString()),
+                                new Cookie("session", "" + expiry.getEpochSecond())
+                                        .setUrl(SHOP.toString())));
+    }
+
+    private void open(Page page, Sale sale) {
+        page.navigate(SHOP + sale.page());
+        awaitPush(page);
+    }
+
+    private void awaitPush(Page page) {
+        page.waitForCondition(
+                () -> received.stream().anyMatch(frame -> frame.contains("\"resource\"")));
+    }
+
+    private static List<String> untilPaying(List<String> shapes) {
+        return shapes.stream().takeWhile(it -> !it.startsWith("GET /orders/")).toList();
+    }
+
+    /// Leaves out ids, keys, the order of watched paths, and assets that come from the browser's
+    /// cache.
+    private static List<String> shapes(List<String> sent) {
+        Set<String> cached = new HashSet<>();
+        return sent.stream()
+                .filter(it -> !it.startsWith("GET /assets/") || cached.add(it))
+                .map(it ->
+                        it.replaceAll("[0-9a-f-]{36}", "ID")
+                                .replaceAll("(\"key\":|\\?paymentKey=|\\?then=).*", ""))
+                .map(it ->
+                        it.contains("watch")
+                                ? Stream.of(it.split("[\\[,\\]]")).sorted().toList().toString()
+                                : it)
+                .toList();
+    }
+}

@@ -1,0 +1,140 @@
+package com.winemall.wholeshop;
+
+import static com.winemall.wholeshop.OpenMall.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Customer;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.Offers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
+
+/// A release from its planning to its call-off, with all services.
+@Tag(OpenMall.ONE_PROCESS)
+@Tag("slow")
+class ReleaseIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    @Test
+    void a_release_keeps_its_bottles_until_it_is_called_off() {
+        var wine = new Offers(MALL.client(), MALL.admin()).wine("Kept", 0);
+        var product = "/api/products/" + wine;
+        var start = Instant.now().plus(Duration.ofDays(1));
+        var plan =
+                Map.of(
+                        "name",
+                        "Kept",
+                        "productId",
+                        wine,
+                        "quantity",
+                        1,
+                        "waitingLine",
+                        true,
+                        "startsAt",
+                        start.toString(),
+                        "endsAt",
+                        start.plusSeconds(60).toString());
+        var id = post("/api/events", plan).expect(201).body().get("id").asString();
+        var event = "/api/events/" + id;
+        var customers = Customers.make(2, MALL.admin());
+        var first = customers.getFirst();
+        var queued = customers.getLast();
+
+        eventually(TIMEOUT).until(() -> get(event).path("missing").asInt(0) == 1);
+        post(product + "/receipts", Map.of("quantity", 3, "reference", "pallet", "eventId", id))
+                .expect(200);
+        eventually(TIMEOUT).until(() -> !get(event).has("missing"));
+        assertThat(get(product).get("available").asInt()).isZero();
+        MALL.client().patch(product, MALL.admin(), Map.of("forSale", false)).expect(200);
+        post(event + "/open", Map.of()).expect(200);
+        var paid = payable(enter(event, first).expect(201).body());
+        MALL.client()
+                .post(
+                        paid + "/payment",
+                        first.accessToken(),
+                        Map.of("method", "CARD", "token", "tok_ok"))
+                .expect(200, 202);
+        enter(event, queued).expect(202);
+
+        eventually(TIMEOUT)
+                .until(() ->
+                        MALL.client().patch(event, MALL.admin(), Map.of("quantity", 3)).status()
+                                == 200);
+        var served =
+                payable(
+                        eventually(TIMEOUT)
+                                .until(
+                                        () -> own(event + "/entries/me", queued),
+                                        it -> it.has("orderId")));
+        var due = Instant.parse(get(served).get("paymentDueAt").asString());
+        assertThat(due).isAfter(Instant.now().plus(Duration.ofHours(23)));
+        assertThat(due.atZone(ZoneId.of("Asia/Seoul")).getHour()).isBetween(9, 21);
+
+        MALL.client()
+                .put(event + "/wishes/me", first.accessToken(), Map.of("quantity", 2))
+                .expect(200);
+        post(event + "/close", Map.of()).expect(200);
+        var wish =
+                eventually(TIMEOUT)
+                        .until(() -> own(event + "/wishes/me", first), it -> it.has("orderId"));
+        assertThat(wish.get("granted").asInt()).isEqualTo(1);
+        var wished = payable(wish);
+        MALL.auditHolds();
+
+        post(event + "/cancellation", Map.of("message", "The pallet fell.")).expect(200);
+        eventually(TIMEOUT)
+                .until(() ->
+                        get(product + "/stock").get("onHand").asInt() == 3
+                                && get(product + "/stock").get("held").asInt() == 0);
+        assertThat(List.of(paid, served, wished))
+                .allMatch(order -> get(order).get("status").asString().equals("CANCELLED"));
+        eventually(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(get(paid + "/refunds?all=true").findValuesAsString("state"))
+                                .containsExactly("REFUNDED"));
+        var mailbox = new Mailbox(Addresses.MAILBOX);
+        eventually(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(mailbox.newest(100))
+                                .filteredOn(mail -> mail.text().contains("The pallet fell."))
+                                .extracting(mail -> mail.to())
+                                .contains(first.email(), queued.email()));
+        MALL.auditHolds();
+    }
+
+    /// @return the path of the order, once it can be paid
+    private static String payable(JsonNode withOrder) {
+        var order = "/api/orders/" + withOrder.get("orderId").asString();
+        eventually(TIMEOUT).until(() -> get(order).get("status").asString().equals("NOTPAYED"));
+        return order;
+    }
+
+    private static Answer enter(String event, Customer customer) {
+        return MALL.client().post(event + "/entries", customer.accessToken(), Map.of());
+    }
+
+    private static JsonNode own(String path, Customer customer) {
+        return MALL.client().get(path, customer.accessToken()).expect(200).body();
+    }
+
+    private static JsonNode get(String path) {
+        return MALL.client().get(path, MALL.admin()).expect(200).body();
+    }
+
+    private static Answer post(String path, Object body) {
+        return MALL.client().post(path, MALL.admin(), body);
+    }
+}

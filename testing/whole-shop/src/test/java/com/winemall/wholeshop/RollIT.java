@@ -1,0 +1,108 @@
+package com.winemall.wholeshop;
+
+import static com.winemall.wholeshop.OpenMall.OUT;
+import static com.winemall.wholeshop.OpenMall.TIMEOUT;
+import static com.winemall.wholeshop.OpenMall.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.Offers;
+import com.winemall.local.parts.Parts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/// Services are replaced, and single instances are killed, while orders are placed.
+///
+/// Tries this with one service, or with each of them if `-Dmall.all=true` is set. `-Dmall.rate=100`
+/// sets the number of orders placed each second.
+@Tag("nightly")
+class RollIT {
+
+    private static final int RATE = Integer.getInteger("mall.rate", 10);
+    private static final int CUSTOMERS = 50;
+    private static final int BEFORE = 3 * RATE;
+
+    /// Time until the gateway notices a lost connection.
+    private static final Duration HEARD_OF_WITHIN = Duration.ofMillis(100);
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    private String wine;
+
+    @ParameterizedTest
+    @MethodSource("services")
+    void no_request_fails_while_a_service_is_replaced(String service) {
+        try (var orders = begin()) {
+            MALL.scaling().roll(service);
+            int placed = orders.placed().size();
+            await().atMost(TIMEOUT).until(() -> orders.placed().size() >= placed + BEFORE);
+
+            orders.end();
+            OUT.println(service + " rolled: " + orders.figures());
+            assertThat(orders.failed()).isEmpty();
+            eachOrderIsThereOnce(orders);
+        }
+    }
+
+    static Stream<String> services() {
+        return all() ? Parts.scalable().stream() : Stream.of("order-service");
+    }
+
+    @ParameterizedTest
+    @MethodSource("services")
+    void a_killed_instance_fails_only_its_running_requests(String service) {
+        MALL.scaling().scale(service, 2);
+        try (var orders = begin()) {
+            MALL.parts().instances(service, 2).getLast().kill();
+            var heardOf = Instant.now().plus(HEARD_OF_WITHIN);
+            int placed = orders.placed().size();
+            await().atMost(TIMEOUT).until(() -> orders.placed().size() >= placed + 2 * BEFORE);
+
+            orders.end();
+            OUT.println("one of two of " + service + " killed: " + orders.figures());
+            assertThat(orders.failed()).allMatch(failed -> failed.began().isBefore(heardOf));
+            orders.placeLost();
+            eachOrderIsThereOnce(orders);
+        }
+        MALL.scaling().scale(service, MALL.parts().instances(service).size());
+    }
+
+    private SteadyOrders begin() {
+        wine = new Offers(MALL.client(), MALL.admin()).wine("Rolled", 1_000_000);
+        var customers = Customers.make(CUSTOMERS, MALL.admin());
+        var orders = SteadyOrders.begin(MALL.client(), customers, wine, RATE);
+        await().atMost(TIMEOUT).until(() -> orders.placed().size() >= BEFORE);
+        return orders;
+    }
+
+    private void eachOrderIsThereOnce(SteadyOrders orders) {
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(Set.copyOf(orders.known().values()))
+                                .isSubsetOf("NOTPAYED", "PREPARING"));
+        assertThat(orders.known().keySet()).isEqualTo(orders.placed().keySet());
+        var stock = stock();
+        assertThat(stock.get("held").asInt() + 1_000_000 - stock.get("onHand").asInt())
+                .isEqualTo(orders.placed().size());
+        MALL.auditHolds();
+    }
+
+    private JsonNode stock() {
+        return MALL.client()
+                .get("/api/products/" + wine + "/stock", MALL.admin())
+                .expect(200)
+                .body();
+    }
+
+    private static boolean all() {
+        return Boolean.getBoolean("mall.all");
+    }
+}

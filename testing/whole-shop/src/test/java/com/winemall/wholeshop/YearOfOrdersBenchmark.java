@@ -1,0 +1,33 @@
+package com.winemall.wholeshop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+
+/// Times the calls behind each page of the console. The target is for two idle cores.
+class YearOfOrdersBenchmark extends YearOfOrdersIT {
+
+    private static final Duration TARGET = Duration.ofSeconds(1);
+
+    private final List<String> slowPages = new ArrayList<>();
+
+    @Override
+    void checkAnswers(String path, Set<String> calls) {
+        long begun = System.nanoTime();
+        super.checkAnswers(path, calls);
+        var taken = Duration.ofNanos(System.nanoTime() - begun);
+        OpenMall.OUT.printf("%5d ms  %s%n", taken.toMillis(), path);
+        if (taken.compareTo(TARGET) > 0) {
+            slowPages.add(path);
+        }
+    }
+
+    @AfterEach
+    void checkTarget() {
+        assertThat(slowPages).isEmpty();
+    }
+}

@@ -1,0 +1,258 @@
+package com.winemall.wholeshop;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.wholeshop.OpenMall.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Request;
+import com.microsoft.playwright.options.LoadState;
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.Customer;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.Offers;
+import com.winemall.pages.Chromium;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Opens each page of the console in a mall with 100,000 orders. [YearOfOrdersBenchmark] times the
+/// calls that the pages make.
+///
+/// Runs last, by its name: the mall's audit does not hold afterwards.
+@Tag(OpenMall.ONE_PROCESS)
+@ExtendWith(Chromium.class)
+@Tag("nightly")
+class YearOfOrdersIT {
+
+    private static final String SHOP = "http://localhost:8080";
+    private static final Path PATHS = Path.of("../../pages/src/main/web/console/paths.json");
+
+    private static final List<String> SEARCHES =
+            List.of(
+                    "/console/customers?q=Kim",
+                    "/console/customers?q=" + YearOfOrders.PHONE,
+                    "/console/customers?q=00012345",
+                    "/console/customers?q=customer12345@example.com",
+                    "/console/customers/01800000-0000-7000-8000-000000029999",
+                    "/console/orders?page=3000",
+                    "/console/orders?q=Year",
+                    "/console/orders?q=00012345",
+                    "/console/orders?q=customer12345@example.com",
+                    "/console/orders?status=DELIVERED",
+                    "/console/deliveries",
+                    "/console/sagas?page=3000",
+                    "/console/sagas?q=Year",
+                    "/console/sagas?state=ORDER_PAID",
+                    "/console/sagas?stuck=true",
+                    "/console/packing?status=DELIVERED",
+                    "/console/packing?status=DELIVERED&q=T12345",
+                    "/console/packing?status=CANCELLED",
+                    "/console/mails?status=SENT",
+                    "/console/mails?status=SUPPRESSED",
+                    "/console/mails?q=customer12345@example.com");
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    @Test
+    void every_page_of_the_console_gets_its_answers(Page page) throws SQLException {
+        var ids = fill();
+        page.navigate(SHOP + "/console");
+        page.evaluate("localStorage.setItem('language', 'en')");
+        page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
+        page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
+        BuyingIT.click(page, "Sign in");
+        assertThat(page.getByText("Oldest payment")).isVisible();
+
+        for (var path : pages(ids)) {
+            checkAnswers(path, callsOf(page, path));
+        }
+
+        page.navigate(SHOP + "/console/customers?q=" + YearOfOrders.PHONE);
+        page.getByText("Kim 12345").click();
+        assertThat(page.getByText("when it was sold out")).isVisible();
+    }
+
+    /// @return an id for the pages of each kind, by the path before it
+    private static Map<String, String> fill() throws SQLException {
+        var offers = new Offers(MALL.client(), MALL.admin());
+        var wine = offers.wine("Year", 10);
+        var customer = Customers.make(1, MALL.admin()).getFirst();
+        var release = offers.event("Year", wine, 1);
+        post("/api/events/" + release + "/close", MALL.admin(), Map.of());
+        var order = delivered(wine, customer);
+        eventually()
+                .until(() ->
+                        YearOfOrders.exists(
+                                "orders",
+                                "sale where id = '%s' and status = 'CLOSED'".formatted(release)));
+        eventually()
+                .until(() ->
+                        YearOfOrders.exists(
+                                "notifications",
+                                "mail where cause = '%s' and kind = 'ORDER_PAID' and status = 'SENT'"
+                                        .formatted(order)));
+        new YearOfOrders(order, customer.id(), release).fill();
+        var allocation =
+                post(
+                        "/api/events",
+                        MALL.admin(),
+                        Map.of(
+                                "kind",
+                                "ALLOCATION",
+                                "name",
+                                "Year",
+                                "productId",
+                                wine,
+                                "quantity",
+                                1,
+                                "startsAt",
+                                Instant.now().plus(Duration.ofDays(1)).toString(),
+                                "endsAt",
+                                Instant.now().plus(Duration.ofDays(9)).toString()));
+        var words = Map.of("en", "Year");
+        var announcement =
+                post(
+                        "/api/announcements",
+                        MALL.admin(),
+                        Map.of("subject", words, "message", words, "eventId", allocation));
+        return Map.of(
+                "/console/announcements/",
+                announcement,
+                "/console/orders/",
+                order,
+                "/console/packing/",
+                order,
+                "/console/customers/",
+                YearOfOrders.CALLER,
+                "/console/events/",
+                release,
+                "/console/allocations/",
+                allocation,
+                "/console/stock/",
+                wine);
+    }
+
+    /// Placed by staff, and paid by its customer.
+    private static String delivered(String wine, Customer customer) {
+        var address =
+                Map.of(
+                        "recipient",
+                        "Kim Minji",
+                        "phone",
+                        "010-9999-9999",
+                        "postalCode",
+                        "04524",
+                        "line1",
+                        "110 Sejong-daero");
+        var order =
+                post(
+                        "/api/customers/" + customer.id() + "/orders",
+                        MALL.admin(),
+                        Map.of(
+                                "lines",
+                                List.of(Map.of("productId", wine, "quantity", 1)),
+                                "fulfilment",
+                                Map.of("type", "DELIVERY", "address", address)));
+        var path = "/api/orders/" + order;
+        awaitStatus(path, "NOTPAYED");
+        assertThat(
+                        Instant.parse(
+                                MALL.client()
+                                        .get(path, MALL.admin())
+                                        .body()
+                                        .get("paymentDueAt")
+                                        .asString()))
+                .isAfter(Instant.now().plus(Duration.ofHours(23)));
+        post(
+                path + "/payment",
+                customer.accessToken(),
+                Map.of("method", "CARD", "token", "tok_ok"));
+        awaitStatus(path, "PREPARING");
+        post(path + "/shipment", MALL.admin(), Map.of("carrier", "CJ", "trackingNumber", "1"));
+        post(path + "/delivery", MALL.admin(), Map.of());
+        return order;
+    }
+
+    private static void awaitStatus(String order, String status) {
+        eventually()
+                .until(
+                        () ->
+                                MALL.client()
+                                        .get(order, MALL.admin())
+                                        .body()
+                                        .path("status")
+                                        .asString(),
+                        status::equals);
+    }
+
+    /// @return the id in the answer
+    private static String post(String path, String token, Object body) {
+        return MALL.client()
+                .post(path, token, body)
+                .expect(200, 201, 202)
+                .body()
+                .get("id")
+                .asString();
+    }
+
+    private static List<String> pages(Map<String, String> ids) {
+        List<String> pages = new ArrayList<>();
+        for (var entry : JsonMapper.shared().readTree(PATHS)) {
+            var path = entry.asString();
+            int id = path.indexOf("{id}");
+            if (id >= 0) {
+                assertThat(ids).as("an id for " + path).containsKey(path.substring(0, id));
+                path = path.replace("{id}", ids.get(path.substring(0, id)));
+            }
+            pages.add(path);
+        }
+        pages.addAll(SEARCHES);
+        return pages;
+    }
+
+    private static Set<String> callsOf(Page page, String path) {
+        Set<String> calls = new LinkedHashSet<>();
+        Consumer<Request> listener =
+                request -> {
+                    if (request.method().equals("GET")
+                            && request.url().startsWith(SHOP + "/api/")) {
+                        calls.add(request.url().substring(SHOP.length()));
+                    }
+                };
+        page.onRequest(listener);
+        page.navigate(SHOP + path);
+        assertThat(page.locator("h1")).isVisible();
+        page.waitForLoadState(LoadState.NETWORKIDLE);
+        page.offRequest(listener);
+        page.navigate("about:blank");
+        return calls;
+    }
+
+    /// Sends all calls of a page at once.
+    void checkAnswers(String path, Set<String> calls) {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            calls.stream()
+                    .map(call ->
+                            CompletableFuture.runAsync(
+                                    () -> MALL.client().get(call, MALL.admin()).expect(200),
+                                    threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+}

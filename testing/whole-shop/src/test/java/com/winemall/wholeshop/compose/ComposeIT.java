@@ -1,0 +1,241 @@
+package com.winemall.wholeshop.compose;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.local.client.Customer;
+import com.winemall.local.client.Ledger;
+import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.Offers;
+import com.winemall.local.client.SignUps;
+import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.demo.OrderDemo;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/// The mall in containers, started as in `deploy/compose`. Skipped without `-Pcontainers`, without
+/// a container engine, and if the images are not built.
+@Tag("by-name")
+class ComposeIT {
+
+    private static final Duration WINDOW = Duration.ofSeconds(45);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
+    private static final int CUSTOMERS = 20;
+    private static final int ORDERS_EACH = 15;
+    private static final int UNITS = 100;
+    private static final int AT_ONCE = 32;
+    private static final int PLACED_BEFORE_THE_KILL = 60;
+    private static final PrintWriter OUT = new PrintWriter(System.out, true, UTF_8);
+
+    private static ComposedMall composed;
+    private static MallClient mall;
+
+    @BeforeAll
+    static void up() {
+        composed = ComposedMall.prepare(WINDOW);
+        composed.up();
+        mall = new MallClient(composed.gateway());
+    }
+
+    @AfterAll
+    static void down() {
+        if (composed != null) {
+            composed.downWithVolumes();
+        }
+    }
+
+    @BeforeEach
+    void separate() {
+        composed.use(ComposedMall.SEPARATE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ComposedMall.SEPARATE, ComposedMall.ONE_PROCESS})
+    void the_demo_succeeds(String file) throws InterruptedException {
+        composed.use(file);
+        var demo =
+                new OrderDemo(
+                        mall,
+                        new Mailbox(composed.mailbox()),
+                        new Ledger(composed.payments()),
+                        admin(),
+                        new SignUps(mall)::make,
+                        WINDOW,
+                        OUT);
+
+        assertThat(demo.run()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order-service", "postgres"})
+    void every_order_ends_and_releases_its_stock_when_a_container_is_killed(String victim) {
+        everyOrderEnds(() -> {
+            composed.kill(victim);
+            composed.up();
+        });
+    }
+
+    @Test
+    void every_order_ends_when_the_services_move_into_one_process_and_back() {
+        everyOrderEnds(() -> {
+            composed.use(ComposedMall.ONE_PROCESS);
+            composed.use(ComposedMall.SEPARATE);
+        });
+    }
+
+    /// No order is paid, so at the end no stock may be held.
+    ///
+    /// @param disturbance runs while the orders are placed
+    private static void everyOrderEnds(Runnable disturbance) {
+        var customers = new SignUps(mall).make(CUSTOMERS);
+        var wine = new Offers(mall, admin()).wine("Scarce", UNITS);
+        var placed = new AtomicInteger();
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var placing = placeAll(customers, wine, threads, placed);
+            await().atMost(TIMEOUT).until(() -> placed.get() >= PLACED_BEFORE_THE_KILL);
+            disturbance.run();
+            placing.join();
+        }
+
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(outcomes(customers).keySet())
+                                .isEqualTo(Set.of("TIMEOUT", "STOCK_OUT")));
+        var outcomes = outcomes(customers);
+        assertThat(outcomes.values().stream().mapToLong(Long::longValue).sum())
+                .isEqualTo(CUSTOMERS * ORDERS_EACH);
+        assertThat(outcomes.get("TIMEOUT")).isGreaterThanOrEqualTo(UNITS);
+        eventually()
+                .untilAsserted(() -> {
+                    var stock = mall.get("/api/products/" + wine + "/stock", admin()).expect(200);
+                    assertThat(stock.body().get("onHand").asInt()).isEqualTo(UNITS);
+                    assertThat(stock.body().get("held").asInt()).isZero();
+                });
+        eventually().untilAsserted(() -> assertThat(broken()).isEmpty());
+    }
+
+    @Test
+    void data_in_volumes_survive_new_containers() {
+        var customers = new SignUps(mall).make(1);
+        var wine = new Offers(mall, admin()).wine("Kept", 1);
+        var order = place(customers.getFirst(), wine, UUID.randomUUID());
+
+        composed.down();
+        composed.up();
+
+        var kept = mall.get("/api/orders/" + order, customers.getFirst().accessToken()).expect(200);
+        assertThat(kept.body().at("/lines/0/productId").asString()).isEqualTo(wine);
+        eventually()
+                .untilAsserted(() -> assertThat(outcomes(customers)).containsOnlyKeys("TIMEOUT"));
+        eventually().untilAsserted(() -> assertThat(broken()).isEmpty());
+    }
+
+    private static CompletableFuture<Void> placeAll(
+            List<Customer> customers, String wine, ExecutorService threads, AtomicInteger placed) {
+        var turns = new Semaphore(AT_ONCE);
+        var orders =
+                customers.stream()
+                        .flatMap(customer ->
+                                IntStream.range(0, ORDERS_EACH)
+                                        .mapToObj(_ ->
+                                                CompletableFuture.runAsync(
+                                                        () -> {
+                                                            turns.acquireUninterruptibly();
+                                                            try {
+                                                                place(
+                                                                        customer,
+                                                                        wine,
+                                                                        UUID.randomUUID());
+                                                                placed.incrementAndGet();
+                                                            } finally {
+                                                                turns.release();
+                                                            }
+                                                        },
+                                                        threads)));
+        return CompletableFuture.allOf(orders.toArray(CompletableFuture[]::new));
+    }
+
+    /// Repeats the request with the same idempotency key until the order is accepted, as a page
+    /// does.
+    private static String place(Customer customer, String wine, UUID key) {
+        var body = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (true) {
+            String refusal;
+            try {
+                var answer =
+                        mall.post(
+                                "/api/orders",
+                                customer.accessToken(),
+                                body,
+                                Map.of("Idempotency-Key", key.toString()));
+                if (answer.status() == 202) {
+                    return answer.body().get("id").asString();
+                }
+                refusal = answer.toString();
+                assertThat(answer.status()).as(refusal).isIn(409, 500, 502, 503, 504);
+            } catch (UncheckedIOException e) {
+                refusal = e.toString();
+            }
+            assertThat(System.nanoTime()).as(refusal).isLessThan(deadline);
+            LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
+        }
+    }
+
+    /// Number of orders in each status.
+    private static Map<String, Long> outcomes(List<Customer> customers) {
+        return customers.stream()
+                .flatMap(customer ->
+                        mall.get("/api/orders?size=100", customer.accessToken())
+                                .expect(200)
+                                .body()
+                                .get("content")
+                                .valueStream())
+                .collect(groupingBy(order -> order.get("status").asString(), counting()));
+    }
+
+    private static List<String> broken() {
+        return mall.get("/api/audit", admin()).expect(200).list().stream()
+                .filter(check -> !check.get("holds").asBoolean())
+                .map(JsonNode::toString)
+                .toList();
+    }
+
+    private static String admin() {
+        return mall.login(ComposedMall.ADMIN_EMAIL, composed.adminPassword());
+    }
+
+    private static ConditionFactory eventually() {
+        return await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptionsMatching(
+                        e -> e instanceof UnexpectedAnswer || e instanceof UncheckedIOException);
+    }
+}
