@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.winemall.starter.web.OpenApiAutoConfiguration;
+import com.winemall.starter.openapi.OpenApiAutoConfiguration;
 import com.winemall.test.CallRoles;
 import com.winemall.user.member.ConstraintSchemas;
 import io.swagger.v3.core.converter.AnnotatedType;

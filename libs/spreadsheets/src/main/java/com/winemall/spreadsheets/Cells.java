@@ -1,6 +1,5 @@
 package com.winemall.spreadsheets;
 
-import com.winemall.starter.web.CsvWriter;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package com.winemall.order.settings;
 
-import com.winemall.starter.web.Photo;
+import com.winemall.starter.pictures.Photo;
 import java.util.Optional;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.web.Photo;
+import com.winemall.starter.pictures.Photo;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;

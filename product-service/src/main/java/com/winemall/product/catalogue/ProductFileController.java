@@ -5,7 +5,7 @@ import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.CsvWriter;
+import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;

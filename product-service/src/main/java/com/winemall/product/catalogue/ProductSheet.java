@@ -1,7 +1,7 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.product.catalogue.ImportResult.InvalidCell;
-import com.winemall.starter.web.CsvWriter;
+import com.winemall.spreadsheets.CsvWriter;
 import jakarta.validation.Validator;
 import java.io.IOException;
 import java.io.OutputStream;

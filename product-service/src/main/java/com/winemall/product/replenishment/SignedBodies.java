@@ -5,7 +5,7 @@ import com.winemall.product.replenishment.DeliveryController.DeliveryNotice;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSignatures;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

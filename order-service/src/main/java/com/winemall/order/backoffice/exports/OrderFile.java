@@ -6,7 +6,7 @@ import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
-import com.winemall.starter.web.CsvWriter;
+import com.winemall.spreadsheets.CsvWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -11,7 +11,7 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.Days;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CsvWriter;
+import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;

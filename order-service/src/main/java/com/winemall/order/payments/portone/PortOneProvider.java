@@ -12,7 +12,7 @@ import com.winemall.order.payments.ProviderGuard;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.web.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSignatures;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;

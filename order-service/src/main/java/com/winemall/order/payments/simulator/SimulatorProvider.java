@@ -10,7 +10,7 @@ import com.winemall.order.payments.http.ProviderClient;
 import com.winemall.order.payments.http.ProviderClient.Reply;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.SecretSetting;
-import com.winemall.starter.web.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSignatures;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;

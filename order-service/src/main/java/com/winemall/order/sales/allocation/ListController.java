@@ -27,7 +27,7 @@ import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.AgeCheck;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.CsvWriter;
+import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;

@@ -1,5 +1,7 @@
-package com.winemall.starter.web;
+package com.winemall.starter.pictures;
 
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
 import java.awt.image.RenderedImage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

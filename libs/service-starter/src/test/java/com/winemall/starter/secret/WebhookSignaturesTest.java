@@ -1,4 +1,4 @@
-package com.winemall.starter.web;
+package com.winemall.starter.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.settings.InvalidSetting;
-import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.SecretSetting;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;

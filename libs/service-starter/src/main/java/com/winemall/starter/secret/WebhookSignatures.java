@@ -1,10 +1,8 @@
-package com.winemall.starter.web;
+package com.winemall.starter.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.settings.InvalidSetting;
-import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.SecretSetting;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Clock;

@@ -1,4 +1,4 @@
-package com.winemall.starter.web;
+package com.winemall.starter.openapi;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;

@@ -1,5 +1,7 @@
-package com.winemall.starter.web;
+package com.winemall.starter.openapi;
 
+import com.winemall.starter.web.ProblemAnswers;
+import com.winemall.starter.web.Caller;
 import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
 import static org.springframework.http.MediaType.APPLICATION_PROBLEM_JSON_VALUE;
 

@@ -1,5 +1,6 @@
-package com.winemall.starter.web;
+package com.winemall.starter.pictures;
 
+import com.winemall.starter.web.ProblemException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

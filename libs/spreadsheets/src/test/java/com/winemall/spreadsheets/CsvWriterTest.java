@@ -1,4 +1,4 @@
-package com.winemall.starter.web;
+package com.winemall.spreadsheets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

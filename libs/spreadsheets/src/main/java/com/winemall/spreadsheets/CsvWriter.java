@@ -1,5 +1,6 @@
-package com.winemall.starter.web;
+package com.winemall.spreadsheets;
 
+import com.winemall.starter.web.Download;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
