@@ -1,17 +1,20 @@
 package com.winemall.coupon;
 
-import org.springframework.modulith.core.ApplicationModules;
-import org.junit.jupiter.api.Test;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.winemall.test.ArchitectureRules;
+import org.junit.jupiter.api.Test;
+import org.springframework.modulith.core.ApplicationModules;
 
 @AnalyzeClasses(packages = "com.winemall.coupon", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
 
-@Test void the_modules_use_only_what_they_declare() { ApplicationModules.of(CouponApplication.class).verify(); }
+    @Test
+    void the_modules_use_only_what_they_declare() {
+        ApplicationModules.of(CouponApplication.class).verify();
+    }
 }

@@ -8,9 +8,9 @@ import static org.springframework.http.HttpMethod.POST;
 import static org.springframework.http.HttpMethod.PUT;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.CorrectionTimer;
 import com.winemall.notification.lookup.LookupServer;
 import com.winemall.notification.lookup.Sale;

@@ -1,7 +1,16 @@
 /// The WebSockets of open pages, which end at the gateway (ADR 52). Start reading at [LiveFilter].
-@ApplicationModule(allowedDependencies = {"authentication", "entries", "overload", "problem", "ratelimit", "routing", "shared"})
+@ApplicationModule(
+        allowedDependencies = {
+            "authentication",
+            "entries",
+            "overload",
+            "problem",
+            "ratelimit",
+            "routing",
+            "shared"
+        })
 @NullMarked
 package com.winemall.gateway.live;
 
-import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -4,5 +4,5 @@
 @NullMarked
 package com.winemall.gateway.overload;
 
-import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -5,5 +5,5 @@
 @NullMarked
 package com.winemall.gateway.pages;
 
-import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -36,7 +36,8 @@ record DocComment(String text, Map<String, String> params) {
     private static String comment(Class<?> type) {
         var lines = sourceOf(type.getNestHost());
         var declaration =
-                Pattern.compile("\\s*(public )?(sealed |final )?\\w+ " + type.getSimpleName() + "\\b.*");
+                Pattern.compile(
+                        "\\s*(public )?(sealed |final )?\\w+ " + type.getSimpleName() + "\\b.*");
         int end = 0;
         while (!declaration.matcher(lines.get(end)).matches()) {
             end++;

@@ -73,7 +73,8 @@ class WireTest {
         var others = Stream.of(Topic.class, Units.class, Bottles.class, Language.class);
 
         assertThat(recordsAndEnums())
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(said, others).distinct().toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(said, others).distinct().toList());
     }
 
     @Test
@@ -137,7 +138,8 @@ class WireTest {
                 return files.map(file -> root.relativize(file).toString())
                         .filter(file -> file.endsWith(".class") && !file.contains("-info"))
                         .<Class<?>>map(file -> classOf(file))
-                        .filter(type -> type.isRecord() || type.isEnum() || type == LocalizedText.class)
+                        .filter(type ->
+                                type.isRecord() || type.isEnum() || type == LocalizedText.class)
                         .toList();
             }
         } catch (IOException | URISyntaxException e) {

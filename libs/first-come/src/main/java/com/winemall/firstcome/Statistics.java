@@ -1,11 +1,10 @@
 package com.winemall.firstcome;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.PoolStatistics.Second;
-import java.time.Clock;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,11 +15,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.scheduling.annotation.Scheduled;
 
 /// Counts what happens to arrivals, for each second. The scripts count in Redis; the counters are
 /// moved to PostgreSQL after a few seconds. After 90 days, a settled pool keeps only their totals.
@@ -31,7 +28,6 @@ public class Statistics implements KeepsRows {
     private static final Duration CACHED = KEPT_IN_REDIS.multipliedBy(2);
 
     private static final Duration KEPT_BY_SECOND = Duration.ofDays(90);
-    
 
     /// Instances write rows in the same order, to avoid deadlocks.
     private static final Comparator<SecondCount> ORDER =
@@ -41,7 +37,6 @@ public class Statistics implements KeepsRows {
 
     private final PoolScripts scripts;
     private final JdbcPools pools;
-    
 
     /// What this instance has saved last.
     private final Cache<UUID, Set<SecondCount>> saved =
@@ -50,7 +45,6 @@ public class Statistics implements KeepsRows {
     Statistics(PoolScripts scripts, JdbcPools pools) {
         this.scripts = scripts;
         this.pools = pools;
-        
     }
 
     /// Returns the pool's statistics. If Redis does not answer, the last few seconds are missing.
@@ -84,7 +78,10 @@ public class Statistics implements KeepsRows {
 
     @Override
     public List<OldRows> oldRows() {
-        return List.of(OldRows.removedBy((_, before, max) -> pools.sumUpCounts(before, max), KEPT_BY_SECOND).rarely());
+        return List.of(
+                OldRows.removedBy(
+                                (_, before, max) -> pools.sumUpCounts(before, max), KEPT_BY_SECOND)
+                        .rarely());
     }
 
     /// Saves new counters, and deletes those of past seconds in Redis.

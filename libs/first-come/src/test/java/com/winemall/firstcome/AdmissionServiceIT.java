@@ -1,6 +1,5 @@
 package com.winemall.firstcome;
 
-import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.firstcome.TestPools.TIMEOUT;
 import static com.winemall.firstcome.TestPools.arrival;
 import static com.winemall.firstcome.TestPools.crowd;
@@ -17,6 +16,7 @@ import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.firstcome.Wave.Kept;
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import io.micrometer.core.instrument.MeterRegistry;

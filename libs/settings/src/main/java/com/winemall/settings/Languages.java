@@ -1,7 +1,5 @@
 package com.winemall.settings;
 
-import org.springframework.util.StringUtils;
-import java.util.Comparator;
 import static com.winemall.contracts.Language.ENGLISH;
 
 import com.winemall.contracts.Language;
@@ -9,6 +7,7 @@ import com.winemall.contracts.LocalizedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.StringUtils;
 
 /// The languages of the shop: English, and each one that has a file such as
 /// `messages/formats_ko.properties` in this library.
@@ -60,7 +60,8 @@ public final class Languages {
     }
 
     /// Returns empty if the header accepts none of the offered languages.
-    public static Optional<Language> preferred(@Nullable String header, Collection<Language> offered) {
+    public static Optional<Language> preferred(
+            @Nullable String header, Collection<Language> offered) {
         return ranges(header).stream()
                 .filter(range -> range.getWeight() > 0)
                 .flatMap(range -> closest(range.getRange(), offered).stream())
@@ -74,7 +75,9 @@ public final class Languages {
 
     /// Returns the ISO 3166-1 codes of the countries that the language's file lists.
     public static List<String> countriesOf(Language language) {
-        return List.of(StringUtils.tokenizeToStringArray(Messages.FORMATS.get(language, "countries"), ","));
+        return List.of(
+                StringUtils.tokenizeToStringArray(
+                        Messages.FORMATS.get(language, "countries"), ","));
     }
 
     /// Returns the language whose file lists this country, or else English.

@@ -1,11 +1,11 @@
 package com.winemall.settings;
 
-import org.jspecify.annotations.Nullable;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
 /// The texts of `messages/NAME.properties`, which is English, and of its translations such as

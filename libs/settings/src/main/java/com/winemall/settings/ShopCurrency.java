@@ -1,16 +1,14 @@
 package com.winemall.settings;
 
-import java.text.DecimalFormatSymbols;
-import java.text.DecimalFormat;
 import java.math.BigDecimal;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
 import java.util.Currency;
 import java.util.Locale;
 
 /// What customers pay with. All amounts are whole numbers of its minor unit, such as won or cents.
 public record ShopCurrency(Currency currency) {
-
-    
 
     public ShopCurrency {
         if (currency.getDefaultFractionDigits() < 0) {

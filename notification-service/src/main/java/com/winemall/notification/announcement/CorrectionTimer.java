@@ -1,7 +1,7 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.AnnouncedSales.Followed;
 import com.winemall.notification.announcement.AnnouncedSales.Told;
 import com.winemall.notification.lookup.Lookups;

@@ -1,7 +1,7 @@
 package com.winemall.notification.lookup;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.instances.Instances;
 import com.winemall.starter.web.CommonProblem;

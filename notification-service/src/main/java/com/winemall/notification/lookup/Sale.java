@@ -1,7 +1,7 @@
 package com.winemall.notification.lookup;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.mail.MailContent;
 import com.winemall.tokens.Grade;
 import java.time.Duration;

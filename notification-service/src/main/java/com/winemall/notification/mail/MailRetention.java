@@ -1,21 +1,18 @@
 package com.winemall.notification.mail;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
-import java.time.Duration;
-import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.Retention;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Deletes old mails and the addresses of former customers. Mails about orders are kept longer than
@@ -110,12 +107,21 @@ public class MailRetention implements KeepsRows {
 
     @Override
     public List<OldRows> oldRows() {
-        return List.of(OldRows.removedBy((_, before, max) -> deleteMails(clock.instant().minus(retention.contracts()), before, max), retention.notices()).rarely());
+        return List.of(
+                OldRows.removedBy(
+                                (_, before, max) ->
+                                        deleteMails(
+                                                clock.instant().minus(retention.contracts()),
+                                                before,
+                                                max),
+                                retention.notices())
+                        .rarely());
     }
 
     /// @param before mails about orders are deleted if they are older than this
     /// @param noticesBefore all other mails are deleted if they are older than this
-    int deleteMails(Instant before, Instant noticesBefore, int max) { return jdbc.sql(
+    int deleteMails(Instant before, Instant noticesBefore, int max) {
+        return jdbc.sql(
                         """
                         with old as materialized (
                             select id
@@ -131,7 +137,8 @@ public class MailRetention implements KeepsRows {
                         """)
                 .param("before", utc(before))
                 .param("noticesBefore", utc(noticesBefore))
-                .param("max", max).param("aboutOrders", ABOUT_ORDERS)
+                .param("max", max)
+                .param("aboutOrders", ABOUT_ORDERS)
                 .update();
     }
 }

@@ -2,8 +2,8 @@ package com.winemall.notification.lookup;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.test.TestTokens;
 import java.io.IOException;

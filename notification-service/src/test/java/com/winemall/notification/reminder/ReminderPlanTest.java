@@ -3,9 +3,9 @@ package com.winemall.notification.reminder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.lookup.Sale.Opening;
 import com.winemall.notification.lookup.Wine;

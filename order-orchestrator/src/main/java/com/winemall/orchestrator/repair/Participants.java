@@ -1,11 +1,11 @@
 package com.winemall.orchestrator.repair;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.SaleId;
 import com.winemall.orchestrator.audit.Services;
 import com.winemall.starter.audit.OrderTrace;
 import java.util.List;

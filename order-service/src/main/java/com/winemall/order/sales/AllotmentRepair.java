@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.SaleId;
 import com.winemall.starter.audit.Repair;
 import java.util.List;
 import org.springframework.stereotype.Component;

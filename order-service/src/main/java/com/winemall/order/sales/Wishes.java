@@ -1,8 +1,8 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Wish;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.order.settings;
 
-import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.pictures.Photo;
+import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;

@@ -3,8 +3,8 @@ package com.winemall.order.sales;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import java.time.Instant;

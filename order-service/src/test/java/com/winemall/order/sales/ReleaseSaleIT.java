@@ -1,6 +1,5 @@
 package com.winemall.order.sales;
 
-import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.order.Concurrently.atOnce;
 import static com.winemall.order.Concurrently.inBackground;
 import static com.winemall.order.Shop.WINDOW;
@@ -10,12 +9,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.WhenOutOfStock;
@@ -38,6 +37,7 @@ import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.sales.entry.EntryHistory;
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import io.micrometer.core.instrument.Counter;

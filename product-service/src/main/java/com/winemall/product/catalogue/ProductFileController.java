@@ -1,11 +1,11 @@
 package com.winemall.product.catalogue;
 
 import com.winemall.product.ProductProblem;
+import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 
 /// Units that are set aside for a sale and not in its allotment yet. They count as held.

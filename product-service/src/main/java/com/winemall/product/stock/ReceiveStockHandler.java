@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -42,11 +42,7 @@ public class ReceiveStockHandler {
     }
 
     private Optional<Outcome> receiveFor(
-            SaleId eventId,
-            StockBatch batch,
-            ProductId productId,
-            int quantity,
-            String reference) {
+            SaleId eventId, StockBatch batch, ProductId productId, int quantity, String reference) {
         if (stocks.isReceived(productId, reference)) {
             return Optional.of(Outcome.COUNTED_BEFORE);
         }

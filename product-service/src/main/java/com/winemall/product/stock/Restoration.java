@@ -1,10 +1,10 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand.ReduceStock;
 import com.winemall.product.stock.Hold.State;
 import java.time.Instant;

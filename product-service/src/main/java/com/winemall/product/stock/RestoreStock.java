@@ -1,10 +1,10 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.SaleId;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
@@ -154,8 +154,7 @@ public final class StockBatch {
     ///
     /// @param reference of the receipt, which the caller knows to be new
     /// @return false if the sale is not planned or open with this product; nothing has changed then
-    public boolean receiveFor(
-            SaleId eventId, ProductId productId, int quantity, String reference) {
+    public boolean receiveFor(SaleId eventId, ProductId productId, int quantity, String reference) {
         if (!eventStock.sells(eventId, productId)) {
             return false;
         }

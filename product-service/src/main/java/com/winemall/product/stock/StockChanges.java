@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
 import java.util.List;

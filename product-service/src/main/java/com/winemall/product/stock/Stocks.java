@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

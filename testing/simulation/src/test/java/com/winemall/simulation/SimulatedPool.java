@@ -1,8 +1,8 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;

@@ -2,9 +2,9 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.order.orders.core.Order;

@@ -1,9 +1,9 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.code.Code;

@@ -1,8 +1,5 @@
 package com.winemall.wholeshop;
 
-import com.winemall.local.command.Starting;
-import com.winemall.local.command.Stopping;
-import com.winemall.local.command.Scaling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,6 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.command.Scaling;
+import com.winemall.local.command.Starting;
+import com.winemall.local.command.Stopping;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;

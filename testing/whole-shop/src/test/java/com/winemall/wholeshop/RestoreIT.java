@@ -1,6 +1,5 @@
 package com.winemall.wholeshop;
 
-import com.winemall.local.command.Stopping;
 import static com.winemall.wholeshop.OpenMall.OUT;
 import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.Offers;
+import com.winemall.local.command.Stopping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,7 @@
 package com.winemall.user.admin;
 
-import com.winemall.settings.Languages;
-import com.winemall.contracts.Language;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.Languages;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
@@ -96,7 +95,12 @@ class FirstAdministrator implements ApplicationRunner {
             var administrator =
                     registerMembers.handle(
                             new NewMember(
-                                    wanted.email(), NAME, hash, Languages.DEFAULT, Role.ADMIN, true));
+                                    wanted.email(),
+                                    NAME,
+                                    hash,
+                                    Languages.DEFAULT,
+                                    Role.ADMIN,
+                                    true));
             log.atInfo()
                     .addKeyValue("customerId", administrator.id())
                     .log("first administrator registered");

@@ -1,11 +1,10 @@
 package com.winemall.user.identity;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
-import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
@@ -15,11 +14,11 @@ import com.winemall.user.token.AccessTokenIssuer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -92,20 +91,26 @@ class People implements KeepsRows {
 
     @Override
     public List<OldRows> oldRows() {
-        return List.of(OldRows.removedBy(People::noteThoseWhoLeft, Duration.ZERO), OldRows.in("person", "left_at <= :before", REMEMBERED_FOR));
+        return List.of(
+                OldRows.removedBy(People::noteThoseWhoLeft, Duration.ZERO),
+                OldRows.in("person", "left_at <= :before", REMEMBERED_FOR));
     }
 
-private static int noteThoseWhoLeft(JdbcClient jdbc, Instant now, int max) {
-return jdbc.sql("""
-    update person
-    set left_at = :now
-    where identity_hash = any(array(
-        select identity_hash
-        from person
-        where left_at is null
-          and not exists (select from member where member.identity_hash = person.identity_hash)
-        limit :max
-        for update skip locked))
-    """).param("now", utc(now)).param("max", max).update();
-}
+    private static int noteThoseWhoLeft(JdbcClient jdbc, Instant now, int max) {
+        return jdbc.sql(
+                        """
+                        update person
+                        set left_at = :now
+                        where identity_hash = any(array(
+                            select identity_hash
+                            from person
+                            where left_at is null
+                              and not exists (select from member where member.identity_hash = person.identity_hash)
+                            limit :max
+                            for update skip locked))
+                        """)
+                .param("now", utc(now))
+                .param("max", max)
+                .update();
+    }
 }

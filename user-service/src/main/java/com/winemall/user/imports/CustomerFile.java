@@ -1,8 +1,7 @@
 package com.winemall.user.imports;
 
-import java.util.stream.Stream;
-import com.winemall.settings.Languages;
 import com.winemall.contracts.Language;
+import com.winemall.settings.Languages;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the rows of a list of customers. The titles are those of the exports of Shopify, Cafe24

@@ -1,9 +1,8 @@
 package com.winemall.user.imports;
 
-import com.winemall.user.member.ShopLanguage;
-import com.winemall.settings.Languages;
 import com.winemall.contracts.Language;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
@@ -11,8 +10,8 @@ import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.member.ShopLanguage;
 import io.swagger.v3.oas.annotations.Operation;
-import jakarta.validation.constraints.Pattern;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -109,6 +108,7 @@ class CustomerImportController {
         if (locale == null) {
             return settings.get().law().language();
         }
-        return Languages.find(locale).orElseThrow(() -> ProblemException.invalid("locale", ShopLanguage.MESSAGE));
+        return Languages.find(locale)
+                .orElseThrow(() -> ProblemException.invalid("locale", ShopLanguage.MESSAGE));
     }
 }

@@ -1,7 +1,7 @@
 package com.winemall.user.imports;
 
-import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerGroupId;
+import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.AdvertisingConsents;

@@ -1,6 +1,5 @@
 package com.winemall.user.login;
 
-import com.winemall.user.member.ShopLanguage;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
@@ -10,6 +9,7 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
+import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.oidc.Authorization;
 import com.winemall.user.oidc.Providers;
 import com.winemall.user.password.PasswordLength;

@@ -1,9 +1,8 @@
 package com.winemall.user.member;
 
-import jakarta.persistence.Convert;
-import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.Membership;
 import com.winemall.starter.jpa.EntityWithAssignedId;
@@ -13,6 +12,7 @@ import com.winemall.tokens.Role;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
 import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;

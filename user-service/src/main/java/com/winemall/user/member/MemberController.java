@@ -1,7 +1,7 @@
 package com.winemall.user.member;
 
-import com.winemall.settings.Languages;
 import com.winemall.contracts.Language;
+import com.winemall.settings.Languages;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.secret.Secret;

@@ -1,8 +1,8 @@
 package com.winemall.user.member;
 
-import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
 import java.time.Instant;

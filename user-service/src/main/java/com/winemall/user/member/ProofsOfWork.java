@@ -1,10 +1,9 @@
 package com.winemall.user.member;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
-import java.util.List;
 import static com.winemall.starter.jdbc.Rows.utc;
 
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.secret.ServiceSecret;
@@ -14,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.altcha.altcha.Altcha;
@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.validation.annotation.Validated;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,7 +1,7 @@
 package com.winemall.user.member;
 
-import com.winemall.contracts.Language;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
 import com.winemall.user.password.PasswordLength;

@@ -1,13 +1,13 @@
 package com.winemall.user.session;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
@@ -22,7 +22,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -202,10 +201,15 @@ public class Sessions implements KeepsRows {
 
     @Override
     public List<OldRows> oldRows() {
-        return List.of(OldRows.in("refresh_token", "expires_at <= :before", Duration.ZERO),OldRows.in("refresh_family", """
+        return List.of(
+                OldRows.in("refresh_token", "expires_at <= :before", Duration.ZERO),
+                OldRows.in(
+                        "refresh_family",
+"""
 created_at <= :before
 and not exists (select from refresh_token where family_id = refresh_family.id)
-""", TOKEN_LIFETIME));
+""",
+                        TOKEN_LIFETIME));
     }
 
     /// @param logins a condition on the logins that end

@@ -1,8 +1,8 @@
 package com.winemall.user.member;
 
-import com.winemall.contracts.Language;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
 import java.time.Instant;
 import java.util.UUID;

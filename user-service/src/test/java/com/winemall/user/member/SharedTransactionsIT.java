@@ -1,10 +1,10 @@
 package com.winemall.user.member;
 
-import com.winemall.contracts.Language;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.winemall.contracts.Language;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.messaging.Outage;
 import com.winemall.tokens.Role;

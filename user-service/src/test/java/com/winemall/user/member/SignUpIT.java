@@ -1,6 +1,5 @@
 package com.winemall.user.member;
 
-import com.winemall.contracts.Language;
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.anAddress;
 import static com.winemall.user.Api.bearer;
@@ -8,6 +7,7 @@ import static com.winemall.user.Api.signUpOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.test.TestClock;

@@ -1,9 +1,9 @@
 package com.winemall.user.password;
 
-import com.winemall.starter.timer.Housekeeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.user.UserServiceTest;
 import java.time.Duration;
@@ -20,7 +20,8 @@ class LoginAttemptsIT {
     private final TestClock clock;
     private final JdbcClient jdbc;
 
-    LoginAttemptsIT(Housekeeping housekeeping, LoginAttempts attempts, TestClock clock, JdbcClient jdbc) {
+    LoginAttemptsIT(
+            Housekeeping housekeeping, LoginAttempts attempts, TestClock clock, JdbcClient jdbc) {
         this.housekeeping = housekeeping;
         this.attempts = attempts;
         this.clock = clock;

@@ -1,9 +1,9 @@
 package com.winemall.user.session;
 
-import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
@@ -21,7 +21,12 @@ class SessionExpiryIT {
     private final TestClock clock;
     private final JdbcClient jdbc;
 
-    SessionExpiryIT(Housekeeping housekeeping, Api api, Sessions sessions, TestClock clock, JdbcClient jdbc) {
+    SessionExpiryIT(
+            Housekeeping housekeeping,
+            Api api,
+            Sessions sessions,
+            TestClock clock,
+            JdbcClient jdbc) {
         this.housekeeping = housekeeping;
         this.api = api;
         this.sessions = sessions;

@@ -1,8 +1,8 @@
 package com.winemall.contracts.product;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,6 @@ import org.springframework.context.annotation.Import;
     DeadLetterController.class,
     DeadLetterGauges.class,
     DeadLetterHandler.class,
-    
     DeadLetterTable.class,
     DeadLetterWriter.class,
     WaitingLettersEndpoint.class

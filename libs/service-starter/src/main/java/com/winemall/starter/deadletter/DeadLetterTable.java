@@ -1,8 +1,5 @@
 package com.winemall.starter.deadletter;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
-import java.time.Duration;
 import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.bytes;
@@ -14,8 +11,11 @@ import com.winemall.starter.FreshIds;
 import com.winemall.starter.deadletter.DeadLetter.Action;
 import com.winemall.starter.deadletter.DeadLetter.Status;
 import com.winemall.starter.messaging.DeadRecord;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +32,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// The tables `dead_letter` and `dead_letter_action`.
 final class DeadLetterTable implements KeepsRows {
 
-/// This is three times as long as the dead-letter topics keep their records in production, so a
-/// deleted dead letter cannot be collected again.
-private static final Duration KEPT_FOR = Duration.ofDays(90);
-
+    /// This is three times as long as the dead-letter topics keep their records in production, so a
+    /// deleted dead letter cannot be collected again.
+    private static final Duration KEPT_FOR = Duration.ofDays(90);
 
     private static final String LETTER =
             """
@@ -164,12 +163,19 @@ private static final Duration KEPT_FOR = Duration.ofDays(90);
         return find(letter.id()).orElseThrow();
     }
 
-/// A dead letter that still waits is never deleted.
-@Override public List<OldRows> oldRows() { return List.of(OldRows.in("dead_letter", """
+    /// A dead letter that still waits is never deleted.
+    @Override
+    public List<OldRows> oldRows() {
+        return List.of(
+                OldRows.in(
+                        "dead_letter",
+"""
 status <> 'WAITING' and given_up_at < :before
 and not exists (select from dead_letter_action
                 where dead_letter_id = dead_letter.id and at >= :before)
-""", KEPT_FOR));}
+""",
+                        KEPT_FOR));
+    }
 
     /// Number of waiting dead letters by topic and consumer.
     List<Waiting> waiting() {

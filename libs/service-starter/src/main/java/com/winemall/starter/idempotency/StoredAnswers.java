@@ -1,11 +1,11 @@
 package com.winemall.starter.idempotency;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.SqlArrays.bytes;
 import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,9 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -25,8 +23,6 @@ public class StoredAnswers implements KeepsRows {
 
     /// The API promises to remember a key for one day; the second day is a safety margin.
     static final Duration KEPT_FOR = Duration.ofDays(2);
-
-    
 
     private final JdbcClient jdbc;
 

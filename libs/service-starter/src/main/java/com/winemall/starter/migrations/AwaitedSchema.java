@@ -50,5 +50,5 @@ final class AwaitedSchema implements FlywayMigrationStrategy {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             missing = flyway.info().pending();
         }
-        }
+    }
 }

@@ -1,15 +1,12 @@
 package com.winemall.starter.migrations;
 
-import org.flywaydb.core.api.MigrationInfo;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.jdbc.Rows;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.MigrationInfo;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Keeps this version from starting on data that only a newer one can handle. A newer schema alone
@@ -21,9 +18,10 @@ final class VersionGuards {
 
     /// @throws InvalidSetting that names the data, and the backup that is free of them
     static void requireKnownData(JdbcClient jdbc, List<MigrationInfo> migrations) {
-var unknown =
+        var unknown =
                 guards(jdbc).stream()
-                        .filter(guard -> findsData(jdbc, guard) && !has(migrations, guard.migration()))
+                        .filter(guard ->
+                                findsData(jdbc, guard) && !has(migrations, guard.migration()))
                         .toList();
         if (!unknown.isEmpty()) {
             throw new InvalidSetting(
@@ -62,10 +60,10 @@ var unknown =
         return jdbc.sql("select exists (" + guard.query() + ")").query(Boolean.class).single();
     }
 
-    private static boolean has(List<MigrationInfo> migrations, String file) { return migrations.stream()
+    private static boolean has(List<MigrationInfo> migrations, String file) {
+        return migrations.stream()
                 .anyMatch(it -> file.equals(it.getScript()) && it.getState().isResolved());
     }
 
-    private record Guard(
-            String migration, String description, String query, Instant addedAt) {}
+    private record Guard(String migration, String description, String query, Instant addedAt) {}
 }

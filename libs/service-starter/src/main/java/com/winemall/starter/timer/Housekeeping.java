@@ -7,8 +7,8 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
-/// Removes the [OldRows] of all beans, in batches that are committed one by one. Each declaration is
-/// a scheduled task of its own, so one that fails is logged and repeated, and stops no other.
+/// Removes the [OldRows] of all beans, in batches that are committed one by one. Each declaration
+/// is a scheduled task of its own, so one that fails is logged and repeated, and stops no other.
 public class Housekeeping implements SchedulingConfigurer {
 
     public static final int BATCH_MAX = 1_000;
@@ -27,9 +27,11 @@ public class Housekeeping implements SchedulingConfigurer {
     public void configureTasks(ScheduledTaskRegistrar tasks) {
         for (var keeper : keepers) {
             for (var rows : keeper.oldRows()) {
-                // The first removal comes early, so that frequent restarts cannot put it off for ever.
+                // The first removal comes early, so that frequent restarts cannot put it off for
+                // ever.
                 var firstDelay = rows.interval().dividedBy(10);
-                tasks.addFixedDelayTask(new FixedDelayTask(() -> remove(rows), rows.interval(), firstDelay));
+                tasks.addFixedDelayTask(
+                        new FixedDelayTask(() -> remove(rows), rows.interval(), firstDelay));
             }
         }
     }

@@ -29,7 +29,8 @@ public record OldRows(Duration keptFor, Removal removal, Duration interval) {
                 """
                         .formatted(table, condition);
         return removedBy(
-                (jdbc, before, max) -> jdbc.sql(sql).param("before", utc(before)).param("max", max).update(),
+                (jdbc, before, max) ->
+                        jdbc.sql(sql).param("before", utc(before)).param("max", max).update(),
                 keptFor);
     }
 

@@ -1,12 +1,12 @@
 package com.winemall.starter.deadletter;
 
-import java.util.List;
-import com.winemall.starter.timer.Housekeeping;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.time.Clock;
+import java.util.List;
 import java.util.UUID;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +29,8 @@ class DeadLetterRetentionIT {
         add(jdbc, 1, "REDRIVEN", 89);
         add(jdbc, 1, "WAITING", 91);
 
-        new Housekeeping(List.of(), jdbc, Clock.systemUTC()).tidy(new DeadLetterTable(jdbc, UUID::randomUUID));
+        new Housekeeping(List.of(), jdbc, Clock.systemUTC())
+                .tidy(new DeadLetterTable(jdbc, UUID::randomUUID));
 
         assertThat(jdbc.sql("select status from dead_letter").query(String.class).list())
                 .containsExactlyInAnyOrder("REDRIVEN", "WAITING");

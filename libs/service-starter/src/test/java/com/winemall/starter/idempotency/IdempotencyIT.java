@@ -1,7 +1,5 @@
 package com.winemall.starter.idempotency;
 
-import org.springframework.beans.factory.annotation.Autowired;
-import com.winemall.starter.timer.Housekeeping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.starter.Http;
 import com.winemall.starter.Http.Answer;
 import com.winemall.starter.LockWaits;
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;

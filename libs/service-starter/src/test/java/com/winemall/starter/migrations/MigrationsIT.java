@@ -1,11 +1,11 @@
 package com.winemall.starter.migrations;
 
-import com.winemall.settings.InvalidSetting;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.winemall.settings.InvalidSetting;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.io.IOException;
@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +49,6 @@ class MigrationsIT {
                 Flyway.configure()
                         .dataSource(database)
                         .locations("classpath:db/starter", "classpath:db/migration")
-                        
                         .load();
     }
 
@@ -65,7 +63,7 @@ class MigrationsIT {
     @Test
     void an_older_version_starts_on_a_newer_schema() throws Exception {
         migrate();
-        
+
         noteMigration(1000, "1000");
 
         var ended = run("only", "--winemall.kafka.servers=127.0.0.1:1");
@@ -95,7 +93,8 @@ class MigrationsIT {
         migrate();
         addHolidays();
         jdbc.sql("alter table effect add column colour text").update();
-        jdbc.sql("insert into version_guard values ('V1__schema.sql', 'known data', 'select')").update();
+        jdbc.sql("insert into version_guard values ('V1__schema.sql', 'known data', 'select')")
+                .update();
 
         assertThatCode(() -> checked.migrate(flyway)).doesNotThrowAnyException();
     }
@@ -146,12 +145,15 @@ class MigrationsIT {
                 .update();
 
         assertThatThrownBy(() -> awaitSchema(Duration.ZERO))
-                .isInstanceOf(InvalidSetting.class).hasMessageContaining("created by a build with another schema");
+                .isInstanceOf(InvalidSetting.class)
+                .hasMessageContaining("created by a build with another schema");
     }
 
-    private void migrate() { new CheckedMigration(Flyway::migrate).migrate(flyway); }
+    private void migrate() {
+        new CheckedMigration(Flyway::migrate).migrate(flyway);
+    }
 
-private void noteMigration(int rank, String version) {
+    private void noteMigration(int rank, String version) {
         jdbc.sql(
                         """
                         insert into flyway_schema_history

@@ -3,9 +3,9 @@ package com.winemall.notification.mail.template;
 import static com.winemall.notification.mail.SomeMails.DUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.notification.mail.Amount;
 import com.winemall.notification.mail.Email;
 import com.winemall.notification.mail.MailContent;

@@ -1,20 +1,16 @@
 package com.winemall.orchestrator.saga.persistence;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
 import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.OrderId;
-import java.time.Clock;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 
 /// Removes sagas that ended long ago from `saga` and `saga_log`, which therefore do not grow with
@@ -38,14 +34,11 @@ class SagaArchive implements KeepsRows {
             """;
 
     private static final Duration KEPT_FOR = Duration.ofDays(90);
-    
 
     private final JdbcClient jdbc;
-    
 
     SagaArchive(JdbcClient jdbc) {
         this.jdbc = jdbc;
-        
     }
 
     @Override
@@ -90,7 +83,9 @@ class SagaArchive implements KeepsRows {
                         select count(*) from old
                         """)
                 .param("before", utc(before))
-                .param("max", max).query(Integer.class).single();
+                .param("max", max)
+                .query(Integer.class)
+                .single();
     }
 
     /// Moves sagas back into `saga` and `saga_log`, in the caller's transaction. Sagas that another

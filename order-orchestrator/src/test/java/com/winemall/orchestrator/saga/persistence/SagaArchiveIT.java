@@ -1,6 +1,5 @@
 package com.winemall.orchestrator.saga.persistence;
 
-import com.winemall.starter.timer.Housekeeping;
 import static com.winemall.orchestrator.OtherServices.WINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,6 +24,7 @@ import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.Sagas;
+import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.List;

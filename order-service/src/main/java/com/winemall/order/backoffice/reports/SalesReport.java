@@ -1,8 +1,8 @@
 package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;

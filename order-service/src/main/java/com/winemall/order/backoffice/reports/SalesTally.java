@@ -1,9 +1,9 @@
 package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.Split;
 import java.time.LocalDate;

@@ -6,8 +6,8 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.DiscountShares;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.OrderStatus;

@@ -1,8 +1,8 @@
 package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.statement.Booking.Kind;
 import com.winemall.order.orders.core.LineItem;
 import java.math.BigDecimal;

@@ -2,8 +2,8 @@ package com.winemall.order.sales.allocation;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;

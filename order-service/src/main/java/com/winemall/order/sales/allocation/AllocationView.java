@@ -1,7 +1,7 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Draw;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.Leftover;

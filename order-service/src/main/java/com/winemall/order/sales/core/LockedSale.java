@@ -1,8 +1,8 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.QueueEvent.EventCalledOff;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;

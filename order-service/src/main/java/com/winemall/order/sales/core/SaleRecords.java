@@ -1,8 +1,8 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

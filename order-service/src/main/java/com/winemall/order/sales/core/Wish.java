@@ -1,8 +1,8 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,23 +1,22 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.starter.timer.OldRows;
-import com.winemall.starter.timer.KeepsRows;
-import java.time.Duration;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.starter.FreshIds;
+import com.winemall.starter.timer.KeepsRows;
+import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.Paging;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Repository;
 
 /// The table `sale_entry`, and the customers who hold units of a release.
@@ -25,7 +24,6 @@ import org.springframework.stereotype.Repository;
 public class EntryHistory implements KeepsRows {
 
     private static final Duration KEPT_AFTER_THE_END = Duration.ofDays(30);
-    
 
     private final JdbcClient jdbc;
     private final FreshIds ids;
@@ -144,7 +142,11 @@ public class EntryHistory implements KeepsRows {
 
     @Override
     public List<OldRows> oldRows() {
-        return List.of(OldRows.in("sale_entry", "sale_id = any(array(select id from sale where ends_at < :before))", KEPT_AFTER_THE_END));
+        return List.of(
+                OldRows.in(
+                        "sale_entry",
+                        "sale_id = any(array(select id from sale where ends_at < :before))",
+                        KEPT_AFTER_THE_END));
     }
 
     /// @param outcome a string instead of an [EntryOutcome], because a newer version of this

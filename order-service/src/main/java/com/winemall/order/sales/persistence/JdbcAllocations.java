@@ -4,8 +4,8 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.Allocations;

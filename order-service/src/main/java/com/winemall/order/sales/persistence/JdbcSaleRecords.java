@@ -1,8 +1,8 @@
 package com.winemall.order.sales.persistence;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Holdings;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;

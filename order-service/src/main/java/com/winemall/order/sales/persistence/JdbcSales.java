@@ -8,9 +8,9 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static com.winemall.starter.jdbc.SqlTable.column;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Safeguards;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
 import com.winemall.starter.web.ProblemException;

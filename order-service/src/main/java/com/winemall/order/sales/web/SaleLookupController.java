@@ -1,8 +1,8 @@
 package com.winemall.order.sales.web;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Tier;

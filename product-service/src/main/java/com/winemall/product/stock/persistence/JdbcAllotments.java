@@ -5,8 +5,8 @@ import static com.winemall.starter.jdbc.SqlArrays.ints;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.product.stock.Allotment;
 import com.winemall.product.stock.Allotment.State;
 import com.winemall.product.stock.Allotment.Units;

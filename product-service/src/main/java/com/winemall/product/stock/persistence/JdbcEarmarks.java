@@ -3,8 +3,8 @@ package com.winemall.product.stock.persistence;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.product.stock.Earmark;
 import com.winemall.product.stock.Stock;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.product.stock.web;
 
-import com.winemall.contracts.SaleId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.stock.CorrectStockHandler;
 import com.winemall.product.stock.OpenOrders;

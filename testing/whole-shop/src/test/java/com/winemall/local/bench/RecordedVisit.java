@@ -9,7 +9,8 @@ import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Records what one page of the benchmark sends. It is in the benchmark's package, whose classes are not public.
+/// Records what one page of the benchmark sends. It is in the benchmark's package, whose classes
+/// are not public.
 public final class RecordedVisit {
 
     private RecordedVisit() {}

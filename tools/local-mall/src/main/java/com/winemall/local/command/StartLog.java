@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 record StartLog(Path file, long offset) {
 
     /// Spring Boot writes this report if it knows why a start has failed.
-    private static final Pattern REPORT = Pattern.compile("\nDescription:\\s+(.+)\\s+Action:\\s+(.+)");
+    private static final Pattern REPORT =
+            Pattern.compile("\nDescription:\\s+(.+)\\s+Action:\\s+(.+)");
 
     static StartLog fromNowOn(Path file) {
         return new StartLog(file, file.toFile().length());

@@ -86,18 +86,23 @@ public final class Starting {
         long began = System.nanoTime();
         boolean ran = part.isReady();
         var log = StartLog.fromNowOn(home.log(part.name()));
-launch(part);
-var progress = new Progress(cpuOf(part));
+        launch(part);
+        var progress = new Progress(cpuOf(part));
         var nextReport = BETWEEN_REPORTS;
         while (!part.isReady()) {
             if (!part.isRunning()) {
                 throw new Failure(
                         part.program()
                                 + " ended while it started; see "
-                                + home.log(part.program()) + log.explanation());
+                                + home.log(part.program())
+                                + log.explanation());
             }
             if (part.hasFailed()) {
-                throw new Failure(part.name() + " failed to start; see " + home.log(part.name()) + log.explanation());
+                throw new Failure(
+                        part.name()
+                                + " failed to start; see "
+                                + home.log(part.name())
+                                + log.explanation());
             }
             var waited = Duration.ofNanos(System.nanoTime() - began);
             if (waited.compareTo(nextReport) >= 0) {

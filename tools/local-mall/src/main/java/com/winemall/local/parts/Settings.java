@@ -1,15 +1,12 @@
 package com.winemall.local.parts;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The options of the last `./mall up`, stored for later commands.
@@ -25,13 +22,13 @@ public record Settings(
         Duration paymentWindow,
         Duration reservationWindow,
         String limits,
-         String adultCheck,
+        String adultCheck,
         boolean oneProcess,
-         Map<String, Integer> scale) {
+        Map<String, Integer> scale) {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-public static final Settings DEFAULT =
+    public static final Settings DEFAULT =
             new Settings(
                     8080,
                     Duration.ofMinutes(5),
@@ -42,7 +39,7 @@ public static final Settings DEFAULT =
                     Map.of());
 
     public Settings {
-        
+
         scale = Map.copyOf(scale);
     }
 

@@ -1,16 +1,16 @@
 package com.winemall.local.command;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,18 +56,20 @@ class StartingTest {
     }
 
     @Test
-void a_failure_is_explained_by_the_report_of_this_start() throws IOException {
-var report = "\nDescription:\n\n%s\n\nAction:\n\nUse --fresh\n";
-var file = Files.writeString(directory.resolve("one.log"), report.formatted("An earlier cause"));
-var log = StartLog.fromNowOn(file);
-assertThat(log.explanation()).isEmpty();
+    void a_failure_is_explained_by_the_report_of_this_start() throws IOException {
+        var report = "\nDescription:\n\n%s\n\nAction:\n\nUse --fresh\n";
+        var file =
+                Files.writeString(
+                        directory.resolve("one.log"), report.formatted("An earlier cause"));
+        var log = StartLog.fromNowOn(file);
+        assertThat(log.explanation()).isEmpty();
 
-Files.writeString(file, report.formatted("Another schema"), StandardOpenOption.APPEND);
+        Files.writeString(file, report.formatted("Another schema"), StandardOpenOption.APPEND);
 
-assertThat(log.explanation()).isEqualTo("\n  Another schema\n  Use --fresh");
-}
+        assertThat(log.explanation()).isEqualTo("\n  Another schema\n  Use --fresh");
+    }
 
-/// Runs in this process.
+    /// Runs in this process.
     private static final class FakePart implements Part {
 
         private final String name;

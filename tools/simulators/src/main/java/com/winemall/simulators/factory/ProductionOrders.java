@@ -1,7 +1,6 @@
 package com.winemall.simulators.factory;
 
 import com.winemall.simulators.web.IdempotencyKeys;
-import com.winemall.simulators.web.Journal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +20,9 @@ class ProductionOrders {
     ProductionOrders(JdbcClient database, JsonMapper json) {
         this.database = database;
         this.json = json;
-        }
+    }
 
-/// Returns the order that the key was first used for.
+    /// Returns the order that the key was first used for.
     ///
     /// @throws org.springframework.web.ErrorResponseException if that was another request
     ProductionOrder accept(String key, ProductionOrder order) {

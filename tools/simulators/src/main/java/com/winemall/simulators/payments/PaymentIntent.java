@@ -73,7 +73,8 @@ record PaymentIntent(
         requireNonNull(status);
         requireNonNull(createdAt);
         requireNonNull(updatedAt);
-        requireNonNull(aftermath);}
+        requireNonNull(aftermath);
+    }
 
     /// Decides about a movement. Pure: no clock and no I/O.
     ///

@@ -2,7 +2,6 @@ package com.winemall.simulators.payments;
 
 import com.winemall.simulators.web.Behaviour;
 import com.winemall.simulators.web.IdempotencyKeys;
-import com.winemall.simulators.web.Journal;
 import com.winemall.simulators.web.Problems;
 import java.time.Clock;
 import java.time.Instant;
@@ -39,7 +38,7 @@ class PaymentIntents {
         this.clock = clock;
         this.sessions = sessions;
         this.behaviour = behaviour;
-        }
+    }
 
     /// One call and its answer.
     ///

@@ -2,7 +2,6 @@ package com.winemall.simulators.ses;
 
 import static java.util.Locale.ROOT;
 
-import com.winemall.simulators.web.Journal;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -21,7 +20,7 @@ class Emails {
     Emails(JdbcClient database, JsonMapper json) {
         this.database = database;
         this.json = json;
-        }
+    }
 
     void add(ReceivedEmail email) {
         var number =
