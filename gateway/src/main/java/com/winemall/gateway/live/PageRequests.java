@@ -2,7 +2,6 @@ package com.winemall.gateway.live;
 
 import com.winemall.gateway.entries.Entries;
 import com.winemall.gateway.entries.EntryResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.http.HttpHeaders;
@@ -10,7 +9,6 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Does what a page asks for on its connection. `docs/http-api.md` describes the frames.
 @Component
@@ -69,11 +67,14 @@ class PageRequests {
     }
 
     /// The fields of the frame that stand for neither the path nor a header are the request's body.
-    private static byte[] bodyOf(JsonNode frame) {
-        return ((ObjectNode) frame.deepCopy())
-                .remove(ENVELOPE)
-                .toString()
-                .getBytes(StandardCharsets.UTF_8);
+    private byte[] bodyOf(JsonNode frame) {
+        var body = json.createObjectNode();
+        frame.forEachEntry((name, value) -> {
+            if (!ENVELOPE.contains(name)) {
+                body.set(name, value);
+            }
+        });
+        return json.writeValueAsBytes(body);
     }
 
     /// The service's body is passed on without being read.

@@ -16,8 +16,13 @@ public class Watermarks {
     /// A gateway that was silent for this long has stopped, and its entries are gone with it.
     static final Duration LEASE = Duration.ofSeconds(10);
 
+    /// Each batch begins with a report, whose reply also serves for deciding that batch. An
+    /// outdated watermark is too early, so it can only delay a draw.
+    private static final Duration REUSED_FOR = Duration.ofMillis(100);
+
     private final PoolScripts scripts;
     private final String key;
+    private volatile @Nullable Reading last;
 
     Watermarks(PoolScripts scripts, Environment environment) {
         this.scripts = scripts;
@@ -27,14 +32,24 @@ public class Watermarks {
     }
 
     void report(Watermark watermark, Duration lease) {
-        scripts.watermarks(
-                key, watermark.gateway(), ScriptReply.micros(watermark.at()), lease.toMillis());
+        var earliest =
+                scripts.watermarks(
+                        key,
+                        watermark.gateway(),
+                        ScriptReply.micros(watermark.at()),
+                        lease.toMillis());
+        last = earliest == null ? null : new Reading(earliest, System.nanoTime());
     }
 
     /// Returns the earliest watermark of all running gateways, or null if none is running.
     @Nullable Instant earliest() {
-        return scripts.watermarks(key);
+        var reading = last;
+        return reading != null && System.nanoTime() - reading.nanos() < REUSED_FOR.toNanos()
+                ? reading.earliest()
+                : scripts.watermarks(key);
     }
+
+    private record Reading(Instant earliest, long nanos) {}
 
     /// @param gateway differs for each process
     /// @param at all entries that the gateway received before this time have been decided
