@@ -2,7 +2,7 @@ package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.firstcome.Pools;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;

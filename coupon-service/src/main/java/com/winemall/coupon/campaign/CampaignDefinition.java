@@ -2,7 +2,7 @@ package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.firstcome.PoolView;
+import com.winemall.firstcome.pool.PoolView;
 import com.winemall.starter.jpa.EntityWithAssignedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;

@@ -1,15 +1,15 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.firstcome.AdmissionLog;
-import com.winemall.firstcome.AdmissionReceipts;
-import com.winemall.firstcome.PoolAudit;
-import com.winemall.firstcome.PoolAudits;
-import com.winemall.firstcome.PoolState;
-import com.winemall.firstcome.PoolStatistics;
-import com.winemall.firstcome.PoolView;
-import com.winemall.firstcome.Pools;
-import com.winemall.firstcome.Statistics;
+import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.PoolStatistics;
+import com.winemall.firstcome.pool.PoolView;
+import com.winemall.firstcome.proof.AdmissionLog;
+import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.upkeep.PoolAudit;
+import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;

@@ -4,9 +4,9 @@ import static com.winemall.starter.jdbc.Rows.instant;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.firstcome.Lotteries;
-import com.winemall.firstcome.PoolTerms;
-import com.winemall.firstcome.Pools;
+import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package com.winemall.coupon.claim;
 
-import com.winemall.firstcome.Attempt;
+import com.winemall.firstcome.pool.Attempt;
 import java.time.Duration;
 
 /// The result of a claim.

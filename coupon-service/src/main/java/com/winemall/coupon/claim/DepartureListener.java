@@ -4,7 +4,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.firstcome.Departures;
+import com.winemall.firstcome.admission.Departures;
 import com.winemall.starter.idempotency.Leftovers;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;

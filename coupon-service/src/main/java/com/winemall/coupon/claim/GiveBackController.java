@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.code.Code;
 import com.winemall.coupon.code.CodeAttempts;
-import com.winemall.firstcome.Admissions;
+import com.winemall.firstcome.admission.Admissions;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.CommonProblem;

@@ -18,9 +18,9 @@ import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.coupon.code.Code;
-import com.winemall.firstcome.PoolAudits;
-import com.winemall.firstcome.PoolKeys;
-import com.winemall.firstcome.Pools;
+import com.winemall.firstcome.redis.PoolKeys;
+import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.starter.FreshIds;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -631,7 +631,7 @@ class ClaimIT {
 
     private static String script(String name) {
         try {
-            return new ClassPathResource("com/winemall/firstcome/lua/" + name + ".lua")
+            return new ClassPathResource("com/winemall/firstcome/redis/lua/" + name + ".lua")
                     .getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

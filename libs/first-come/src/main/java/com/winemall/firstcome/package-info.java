@@ -5,7 +5,8 @@
 /// two, decisions are entries of a Redis stream; if an instance dies, another one stores its
 /// entries.
 ///
-/// Start reading at [AdmissionService], then [EntryWriter], then [ReconcilerWorker].
+/// Start reading in `admission`, and go on in `upkeep`. Both work with the values of `pool`, on
+/// `redis` and `postgres`.
 @NullMarked
 package com.winemall.firstcome;
 

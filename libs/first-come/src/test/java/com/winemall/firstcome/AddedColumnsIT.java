@@ -5,6 +5,11 @@ import static com.winemall.firstcome.TestPools.decide;
 import static com.winemall.firstcome.TestPools.withQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.AddedColumns;
 import com.winemall.test.ServiceTest;
 import java.util.List;

@@ -15,7 +15,37 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.SignedJWT;
-import com.winemall.firstcome.Wave.Kept;
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.admission.Departures;
+import com.winemall.firstcome.admission.DirtyPools;
+import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.AdmissionStatus;
+import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.LeaveResult;
+import com.winemall.firstcome.pool.Lottery;
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.pool.SecondCount;
+import com.winemall.firstcome.pool.Wave;
+import com.winemall.firstcome.pool.Wave.Kept;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.proof.AdmissionLog;
+import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.upkeep.ConsistencyMonitor;
+import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.PoolReconciler;
+import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.ReconcilerWorker;
 import com.winemall.starter.timer.Housekeeping;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
@@ -680,7 +710,7 @@ class AdmissionServiceIT {
                 early.stream()
                         .sorted(
                                 Comparator.comparing(
-                                        it -> lottery.lotOf(AdmissionLog.pseudonym(pool, it))))
+                                        it -> lottery.lotOf(Lottery.pseudonym(pool, it))))
                         .toList();
         for (int i = 0; i < 5; i++) {
             var told = (AdmissionResult.Admitted) decide(service, pool, arrival(inOrder.get(i)));
@@ -1105,7 +1135,7 @@ class AdmissionServiceIT {
         var monitor =
                 new ConsistencyMonitor(audits, pools, clock, settings, new SimpleMeterRegistry()) {
                     @Override
-                    void compare(
+                    public void compare(
                             List<PoolRow> unsettled, Map<UUID, RedisPool> inRedis, Set<UUID> late) {
                         rounds.incrementAndGet();
                         clock.advance(Duration.ofHours(-1));

@@ -7,6 +7,12 @@ import static com.winemall.firstcome.TestPools.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,6 +2,11 @@ package com.winemall.firstcome;
 
 import static com.winemall.firstcome.TestPools.decide;
 
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.PoolOwner;
+import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.security.AccessRules;
 import java.io.IOException;

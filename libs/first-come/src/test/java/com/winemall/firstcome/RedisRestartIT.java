@@ -11,6 +11,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.RedisServer;
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,8 +2,19 @@ package com.winemall.firstcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.firstcome.Entry.Change;
-import com.winemall.firstcome.Entry.Changed;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.Entry.Change;
+import com.winemall.firstcome.pool.Entry.Changed;
+import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.Lottery;
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.UnsyncedEnd;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.ScriptReply;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.time.Duration;

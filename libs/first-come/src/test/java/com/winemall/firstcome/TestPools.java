@@ -1,5 +1,10 @@
 package com.winemall.firstcome;
 
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.PoolTerms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package com.winemall.firstcome;
 
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.PoolOwner;
+import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.starter.jdbc.SqlArrays;
 import com.winemall.starter.security.AccessRules;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.firstcome.Lotteries;
-import com.winemall.firstcome.PoolState;
-import com.winemall.firstcome.PoolTerms;
-import com.winemall.firstcome.Pools;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.firstcome.Pools;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.Refusal;

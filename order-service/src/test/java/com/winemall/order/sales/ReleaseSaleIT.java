@@ -28,7 +28,7 @@ import com.winemall.contracts.order.QueueEvent.QueueClosed;
 import com.winemall.contracts.order.QueueEvent.QueueJoined;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.firstcome.Pools;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;

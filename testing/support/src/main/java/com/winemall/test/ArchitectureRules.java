@@ -59,6 +59,18 @@ public final class ArchitectureRules {
                     .beFreeOfCycles()
                     .allowEmptyShould(true);
 
+    /// A service that wrote to Redis or to the tables of a pool by itself would set the two apart.
+    @ArchTest
+    public static final ArchRule ONLY_FIRST_COME_WRITES_POOLS =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("com.winemall.firstcome..")
+                    .should()
+                    .dependOnClassesThat()
+                    .haveNameMatching(
+                            "com.winemall.firstcome.(redis|postgres.Jdbc|admission.EntryWriter).*")
+                    .allowEmptyShould(true);
+
     /// Time and ids are injected, so that tests control them.
     @ArchTest
     public static final ArchRule TIME_AND_IDS_ARE_GIVEN =

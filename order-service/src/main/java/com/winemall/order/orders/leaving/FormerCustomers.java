@@ -10,7 +10,7 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.firstcome.Departures;
+import com.winemall.firstcome.admission.Departures;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.RaisedLimits;
 import com.winemall.order.orders.core.LockedOrder;

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.firstcome.Lottery;
+import com.winemall.firstcome.pool.Lottery;
 import java.time.Instant;
 import java.util.Optional;
 

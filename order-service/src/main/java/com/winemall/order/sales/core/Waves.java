@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
-import com.winemall.firstcome.Wave;
-import com.winemall.firstcome.Wave.Kept;
+import com.winemall.firstcome.pool.Wave;
+import com.winemall.firstcome.pool.Wave.Kept;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.firstcome.Admissions;
+import com.winemall.firstcome.admission.Admissions;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.firstcome.PoolAudit;
-import com.winemall.firstcome.PoolAudits;
+import com.winemall.firstcome.upkeep.PoolAudit;
+import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.order.sales.Sales;
 import com.winemall.starter.audit.Check;
 import com.winemall.starter.audit.Comparison;

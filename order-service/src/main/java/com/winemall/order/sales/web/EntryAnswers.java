@@ -1,10 +1,10 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.firstcome.Admission;
-import com.winemall.firstcome.AdmissionReceipts;
-import com.winemall.firstcome.AdmissionResult;
-import com.winemall.firstcome.Lot;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.Lot;
+import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Standing;
 import com.winemall.starter.web.CommonProblem;

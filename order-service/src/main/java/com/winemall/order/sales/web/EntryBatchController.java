@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.firstcome.EntryBatches;
+import com.winemall.firstcome.batches.EntryBatches;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;

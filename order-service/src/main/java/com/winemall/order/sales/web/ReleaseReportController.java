@@ -1,11 +1,11 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.firstcome.AdmissionLog;
-import com.winemall.firstcome.AdmissionReceipts;
-import com.winemall.firstcome.Lots;
-import com.winemall.firstcome.PoolAudit;
-import com.winemall.firstcome.PoolAudits;
-import com.winemall.firstcome.Statistics;
+import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.postgres.Lots;
+import com.winemall.firstcome.proof.AdmissionLog;
+import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.upkeep.PoolAudit;
+import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.entry.EntryHistory.Holder;

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.firstcome.AdmissionResult;
-import com.winemall.firstcome.AdmissionService;
-import com.winemall.firstcome.AdmissionStatus;
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.order.sales.Wishes;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Wish;

@@ -1,9 +1,9 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.firstcome.Attempt;
-import com.winemall.firstcome.BatchedEntry;
-import com.winemall.firstcome.EntryApi;
+import com.winemall.firstcome.batches.BatchedEntry;
+import com.winemall.firstcome.batches.EntryApi;
+import com.winemall.firstcome.pool.Attempt;
 import com.winemall.order.sales.core.Standing;
 import com.winemall.order.sales.entry.EnterReleaseHandler;
 import com.winemall.order.sales.entry.EnterSale;

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.firstcome.Lotteries;
-import com.winemall.firstcome.PoolView;
-import com.winemall.firstcome.Pools;
+import com.winemall.firstcome.pool.PoolView;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.core.Draw;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
-import com.winemall.firstcome.PoolStatistics;
+import com.winemall.firstcome.pool.PoolStatistics;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

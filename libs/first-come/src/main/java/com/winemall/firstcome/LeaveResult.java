@@ -1,9 +1,0 @@
-package com.winemall.firstcome;
-
-public enum LeaveResult {
-    LEFT,
-    /// The person never was in the queue, has left it before, or is admitted.
-    NOT_IN_QUEUE,
-    /// The pool is being rebuilt. Try again.
-    NOT_READY
-}

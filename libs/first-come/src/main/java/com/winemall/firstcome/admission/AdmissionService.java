@@ -1,0 +1,331 @@
+package com.winemall.firstcome.admission;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.AdmissionStatus;
+import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.Attempt.Wait;
+import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.Entry.Changed;
+import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.LeaveResult;
+import com.winemall.firstcome.pool.Lot;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.Lots;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.ScriptReply;
+import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.starter.FreshIds;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+
+/// Admits people to pools. Redis decides in one round trip, and a refusal needs no database. An
+/// admission or a lot is returned only after PostgreSQL has stored it.
+///
+/// Every method throws Spring's `DataAccessException` if Redis does not answer, and
+/// [com.winemall.starter.commit.GroupCommit.Overloaded] if too many requests wait for a commit. An
+/// admission that was decided before the exception is stored by a `ReconcilerWorker`, and a
+/// repeated request returns it.
+public class AdmissionService {
+
+    private static final String IN_LOTTERY = "IN_LOTTERY";
+
+    /// With these replies of the scripts, the request is not decided yet and has to be repeated.
+    private static final String NOT_READY = "NOT_READY";
+
+    private static final String UNWRITTEN = "UNWRITTEN";
+    private static final String SOON = "SOON";
+    private static final String DRAWN_SOON = "DRAWN_SOON";
+    private static final String BEHIND = "BEHIND";
+
+    private static final int POOLS_CACHED_MAX = 1_000;
+    private static final int TICKET_BYTES = 16;
+    private static final Duration FIRST_DELAY = Duration.ofMillis(5);
+    private static final Duration ATTEMPT_DELAY = Duration.ofMillis(20);
+    private static final Duration DRAW_DELAY = Duration.ofMillis(50);
+    private static final Duration DELAY_MAX = Duration.ofMillis(100);
+
+    private final Lots lots;
+    private final Watermarks watermarks;
+    private final PoolScripts scripts;
+    private final EntryWriter writer;
+    private final Lotteries lotteries;
+    private final JdbcPools pools;
+    private final JdbcAdmissions admissions;
+    private final DirtyPools dirtyPools;
+    private final FreshIds ids;
+    private final Duration timeout;
+    private final SecureRandom random = new SecureRandom();
+
+    /// The answers for pools that are unknown or settled, and so will not be rebuilt in Redis. They
+    /// are cached, because the requests of a crowd would otherwise take the database connections
+    /// that a rebuild needs.
+    private final Cache<UUID, Optional<AdmissionResult>> absentPools;
+
+    AdmissionService(
+            Lots lots,
+            Watermarks watermarks,
+            PoolScripts scripts,
+            EntryWriter writer,
+            Lotteries lotteries,
+            JdbcPools pools,
+            JdbcAdmissions admissions,
+            DirtyPools dirtyPools,
+            FreshIds ids,
+            FirstComeSettings settings) {
+        this.lots = lots;
+        this.watermarks = watermarks;
+        this.scripts = scripts;
+        this.writer = writer;
+        this.lotteries = lotteries;
+        this.pools = pools;
+        this.admissions = admissions;
+        this.dirtyPools = dirtyPools;
+        this.ids = ids;
+        this.timeout = settings.timeout();
+        this.absentPools =
+                Caffeine.newBuilder()
+                        .expireAfterWrite(settings.reconcileInterval())
+                        .maximumSize(POOLS_CACHED_MAX)
+                        .build();
+    }
+
+    /// Decides about arrivals in their order, with one call of Redis and one commit.
+    ///
+    /// @param arrivals a few hundred at most, because Redis does nothing else while it decides them
+    /// @return one for each arrival
+    public List<Attempt> attempt(UUID poolId, List<Arrival> arrivals) {
+        if (arrivals.isEmpty()) {
+            return List.of();
+        }
+        var entered =
+                scripts.enter(
+                        poolId,
+                        arrivals,
+                        watermarks.earliest(),
+                        person -> lotteries.lotOf(poolId, person),
+                        this::newTicket);
+        var entries = entered.entries();
+        var refusals = writer.write(entries);
+
+        List<Attempt> attempts = new ArrayList<>();
+        List<Integer> repeated = new ArrayList<>();
+        for (int i = 0; i < arrivals.size(); i++) {
+            var reply = entered.replies().get(i);
+            attempts.add(attempt(reply, arrivals.get(i).person(), refusals));
+            // These arrivals can be repeated at once. They had to wait for the lottery's draw or
+            // for their own entry to be stored, and the write above has advanced both.
+            if (reply.text(0).equals(BEHIND)
+                    ? !entered.ofDraw().isEmpty()
+                    : reply.text(0).equals(UNWRITTEN) && !entries.isEmpty()) {
+                repeated.add(i);
+            }
+        }
+        if (!repeated.isEmpty()) {
+            var again = repeat(poolId, repeated.stream().map(arrivals::get).toList()).iterator();
+            repeated.forEach(i -> attempts.set(i, again.next()));
+        }
+        return attempts;
+    }
+
+    /// Repeats the arrivals with new references. An earlier attempt may have become an admission
+    /// that PostgreSQL refused. Its row keeps the reference, so a second row with the same
+    /// reference could never be stored.
+    private List<Attempt> repeat(UUID poolId, List<Arrival> arrivals) {
+        return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
+    }
+
+    private Attempt attempt(ScriptReply reply, UUID person, Map<String, String> refusals) {
+        return switch (reply.text(0)) {
+            case SOON -> new Attempt.Again(Duration.ofMillis(reply.number(1)), Wait.TURN);
+            case IN_LOTTERY, DRAWN_SOON -> attemptWithLot(reply, refusals);
+            case UNWRITTEN -> new Attempt.Again(ATTEMPT_DELAY, Wait.TURN);
+            case BEHIND -> new Attempt.Again(DRAW_DELAY, Wait.DRAW);
+            case NOT_READY -> {
+                var absent = absentPools.get(reply.poolId(), this::unlessExpected);
+                if (absent.isPresent()) {
+                    yield new Attempt.Decided(absent.get());
+                }
+                dirtyPools.add(reply.poolId());
+                yield new Attempt.Again(DELAY_MAX, Wait.TURN);
+            }
+            default -> new Attempt.Decided(result(reply, person, refusals));
+        };
+    }
+
+    /// A lot is not stored if its pool was rebuilt meanwhile. It is then taken again, with the same
+    /// time of arrival.
+    private static Attempt attemptWithLot(ScriptReply reply, Map<String, String> refusals) {
+        var entry = (Entry.OfLot) reply.entry(1);
+        if (refusals.containsKey(entry.id())) {
+            return new Attempt.Again(DELAY_MAX, Wait.TURN);
+        }
+        return reply.text(0).equals(IN_LOTTERY)
+                ? new Attempt.Decided(new AdmissionResult.InLottery(entry.lot()))
+                : new Attempt.Again(Duration.ofMillis(reply.number(2)), Wait.OPENING);
+    }
+
+    /// Returns the answer for a pool that Redis does not have. Returns empty if the pool exists and
+    /// is not settled, because it will then be in Redis soon.
+    private Optional<AdmissionResult> unlessExpected(UUID poolId) {
+        var pool = pools.find(poolId);
+        if (pool.isEmpty()) {
+            return Optional.of(new AdmissionResult.NotReady());
+        }
+        return pool.get().state() == PoolState.SETTLED
+                ? Optional.of(new AdmissionResult.Closed())
+                : Optional.empty();
+    }
+
+    /// The person's current place in the pool.
+    public AdmissionStatus status(UUID poolId, UUID person) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        var delay = FIRST_DELAY;
+        var lot = lotteries.lotOf(poolId, person);
+        var reply = scripts.status(poolId, person, lot);
+        while (reply.text(0).equals(UNWRITTEN) && System.nanoTime() < deadline) {
+            delay = waitFor(delay);
+            reply = scripts.status(poolId, person, lot);
+        }
+        return switch (reply.text(0)) {
+            case "WAITING" -> new AdmissionResult.Waiting(reply.number(1), true);
+            case "QUEUED" -> inWaitingRoom(reply);
+            case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
+            case IN_LOTTERY -> storedLot(poolId, person).orElseGet(AdmissionResult.NotReady::new);
+            case "NOT_ENTERED" -> new AdmissionStatus.NotEntered();
+            case UNWRITTEN -> stored(poolId, person, new AdmissionResult.NotReady());
+            // Redis does not have the pool, or the person's last ticket has ended and only
+            // PostgreSQL knows the earlier ones.
+            default ->
+                    storedLot(poolId, person)
+                            .orElseGet(
+                                    () -> stored(poolId, person, new AdmissionStatus.NotEntered()));
+        };
+    }
+
+    /// Takes the person out of the queue, the waiting room or the lottery. A person who was
+    /// admitted in the same moment stays admitted.
+    public LeaveResult leave(UUID poolId, UUID person) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        var delay = FIRST_DELAY;
+        var result = tryToLeave(poolId, person);
+        if (result == LeaveResult.NOT_READY) {
+            if (absentPools.get(poolId, this::unlessExpected).isPresent()) {
+                return LeaveResult.NOT_IN_QUEUE;
+            }
+            dirtyPools.add(poolId);
+        }
+        while (result == LeaveResult.NOT_READY && System.nanoTime() < deadline) {
+            delay = waitFor(delay);
+            result = tryToLeave(poolId, person);
+        }
+        return result;
+    }
+
+    private LeaveResult tryToLeave(UUID poolId, UUID person) {
+        var reply = scripts.leave(poolId, person, lotteries.lotOf(poolId, person));
+        return switch (reply.text(0)) {
+            // The write is refused if the pool was rebuilt meanwhile. The person is then still in
+            // the queue, and has to leave again.
+            case "LEFT" ->
+                    isFirstStored(reply.entries(1)) ? LeaveResult.LEFT : LeaveResult.NOT_READY;
+            case "NOT_ENTERED" -> LeaveResult.NOT_IN_QUEUE;
+            case NOT_READY -> LeaveResult.NOT_READY;
+            default -> throw new IllegalStateException("unknown reply " + reply.text(0));
+        };
+    }
+
+    private boolean isFirstStored(List<Entry> entries) {
+        return entries.isEmpty() || !writer.write(entries).containsKey(entries.getFirst().id());
+    }
+
+    /// Counts a request in the statistics that the pool's owner refused before it reached the pool.
+    public void count(UUID poolId, String code) {
+        scripts.count(poolId, code);
+    }
+
+    private AdmissionResult result(ScriptReply reply, UUID person, Map<String, String> refusals) {
+        return switch (reply.text(0)) {
+            case "ADMITTED" -> {
+                var entry = (Changed) reply.entry(1);
+                var refusal = refusals.get(entry.id());
+                yield refusal == null
+                        ? new AdmissionResult.Admitted(entry.admission(), false)
+                        : new AdmissionResult.Refused(refusal);
+            }
+            case "JOINED" -> {
+                var refusal = refusals.get(reply.entry(1).id());
+                if (refusal == null) {
+                    yield new AdmissionResult.Waiting(reply.number(2), false);
+                }
+                leave(reply.poolId(), person);
+                yield new AdmissionResult.Refused(refusal);
+            }
+            case "ADMITTED_EARLY" ->
+                    new AdmissionResult.Admitted(reply.admission(1, person), false);
+            case "JOINED_EARLY" -> new AdmissionResult.Waiting(reply.number(1), false);
+            case "WAITING" -> new AdmissionResult.Waiting(reply.number(1), true);
+            case "QUEUED" -> inWaitingRoom(reply);
+            case "SAME" -> new AdmissionResult.Admitted(reply.admission(1, person), true);
+            case "ALREADY" -> new AdmissionResult.AlreadyIn(reply.admission(1, person));
+
+            case "SOLD_OUT" -> new AdmissionResult.SoldOut();
+            case "NOT_OPEN" -> new AdmissionResult.NotOpen();
+            case "PAUSED" -> new AdmissionResult.Paused();
+            case "CLOSED" -> new AdmissionResult.Closed();
+            case "TOO_MANY" -> new AdmissionResult.TooMany((int) reply.number(1));
+            case "KEY_REUSED" -> new AdmissionResult.KeyReused();
+            case "UNKNOWN_TICKET" -> new AdmissionResult.UnknownTicket();
+            default -> throw new IllegalStateException("unknown reply " + reply.text(0));
+        };
+    }
+
+    private AdmissionStatus stored(UUID poolId, UUID person, AdmissionStatus otherwise) {
+        return admissions
+                .ofPerson(poolId, person)
+                .<AdmissionStatus>map(row ->
+                        row.state() == AdmissionState.WAITING
+                                ? new AdmissionResult.NotReady()
+                                : new AdmissionResult.Admitted(row.admission(), true))
+                .orElse(otherwise);
+    }
+
+    private Optional<AdmissionStatus> storedLot(UUID poolId, UUID person) {
+        return lots.lastOf(poolId, person)
+                .filter(lot ->
+                        lot.state() == Lot.State.UNDRAWN
+                                && !pools.find(poolId).orElseThrow().isOver())
+                .map(AdmissionResult.InLottery::new);
+    }
+
+    private static AdmissionResult.InWaitingRoom inWaitingRoom(ScriptReply reply) {
+        return new AdmissionResult.InWaitingRoom(
+                reply.number(1), reply.text(2), Duration.ofSeconds(reply.number(3)));
+    }
+
+    /// @return the next delay
+    private static Duration waitFor(Duration delay) {
+        LockSupport.parkNanos(delay.toNanos());
+        var longer = delay.multipliedBy(2);
+        return longer.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : longer;
+    }
+
+    private String newTicket() {
+        var bytes = new byte[TICKET_BYTES];
+        random.nextBytes(bytes);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+}

@@ -1,0 +1,101 @@
+package com.winemall.firstcome.admission;
+
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.starter.commit.AfterCommit;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/// Records that the units of admissions were sold or given back. The pool's owner calls these
+/// methods in the transaction that makes the change. Redis is updated after the commit, exactly
+/// once.
+public class Admissions {
+
+    private final JdbcPools pools;
+    private final JdbcAdmissions admissions;
+    private final DirtyPools dirtyPools;
+    private final Clock clock;
+
+    Admissions(JdbcPools pools, JdbcAdmissions admissions, DirtyPools dirtyPools, Clock clock) {
+        this.pools = pools;
+        this.admissions = admissions;
+        this.dirtyPools = dirtyPools;
+        this.clock = clock;
+    }
+
+    /// Gives the units back to the pool, where the people in the queue get them first. Unknown
+    /// references and admissions that were released before are ignored.
+    ///
+    /// @param code the name under which it is counted, such as `timedOut`
+    public void release(Collection<UUID> references, String code) {
+        end(
+                references,
+                List.of(AdmissionState.ADMITTED, AdmissionState.SOLD),
+                AdmissionState.RELEASED,
+                code);
+    }
+
+    /// Marks the units as sold, once they are paid. They can still be released later.
+    public void sell(Collection<UUID> references, String code) {
+        end(references, List.of(AdmissionState.ADMITTED), AdmissionState.SOLD, code);
+    }
+
+    /// Gives a part of the units back to the pool, where the people in the queue get them first.
+    /// The admissions keep their receipts, and the part still counts towards each person's limit.
+    /// Unknown references are ignored, and a repeated call changes nothing.
+    ///
+    /// @param kept the units that each admission keeps, by its reference
+    public void reduce(Map<UUID, Integer> kept) {
+        var poolIds = admissions.poolsOf(kept.keySet());
+        if (poolIds.isEmpty()) {
+            return;
+        }
+        pools.lock(poolIds);
+        admissions
+                .reduce(kept)
+                .forEach((poolId, units) -> {
+                    pools.take(poolId, -units);
+                    AfterCommit.run(() -> dirtyPools.add(poolId));
+                });
+    }
+
+    public Optional<Admission> ofReference(UUID reference) {
+        return admissions.ofReference(reference);
+    }
+
+    /// All admissions, sold and returned ones too, by [Admission#number].
+    ///
+    /// @param after only admissions with a higher number are returned
+    public List<Admission> admitted(UUID poolId, long after, int limit) {
+        return admissions.admitted(poolId, after, limit);
+    }
+
+    private void end(
+            Collection<UUID> references,
+            List<AdmissionState> from,
+            AdmissionState to,
+            String code) {
+        var poolIds = admissions.poolsOf(references);
+        if (poolIds.isEmpty()) {
+            return;
+        }
+        pools.lock(poolIds);
+        Map<UUID, Long> units = new HashMap<>();
+        for (var end : admissions.end(references, from, to, code, clock.instant())) {
+            units.merge(end.poolId(), (long) end.quantity() - end.givenBack(), Long::sum);
+        }
+        units.forEach((poolId, ended) -> {
+            if (to == AdmissionState.RELEASED) {
+                pools.take(poolId, -ended);
+            }
+            AfterCommit.run(() -> dirtyPools.add(poolId));
+        });
+    }
+}

@@ -1,0 +1,380 @@
+package com.winemall.firstcome.admission;
+
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionRow;
+import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.PoolOwner;
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.QueuePosition;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.Lots;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.starter.commit.AfterCommit;
+import com.winemall.starter.commit.CommitOwner;
+import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.commit.Linger;
+import com.winemall.starter.messaging.Outage;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.TransientDataAccessException;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Stores the entries of many requests in PostgreSQL with one commit.
+///
+/// An entry may come twice, from its own instance and from one that took it over, and the entries
+/// of one person may come out of order. So an entry is compared with the stored rows, and an
+/// admission never returns to an earlier state.
+public class EntryWriter implements CommitOwner {
+
+    private static final Logger log = LoggerFactory.getLogger(EntryWriter.class);
+
+    /// How long a commit waits for further requests.
+    private static final Linger LINGER = Linger.fixed(Duration.ofMillis(1));
+
+    private static final int QUEUED_REQUESTS_MAX = 20_000;
+
+    /// The code of people who left the queue because there will be too few units for them.
+    private static final String UNSERVED = "unserved";
+
+    private static final String SOLD_OUT = "SOLD_OUT";
+
+    private final Lots lots;
+    private final JdbcPools pools;
+    private final JdbcAdmissions admissions;
+    private final PoolScripts scripts;
+    private final PoolOwner owner;
+    private final Clock clock;
+    private final DirtyPools dirtyPools;
+    private final GroupCommit<List<Entry>, List<Optional<String>>> commits;
+
+    EntryWriter(
+            Lots lots,
+            JdbcPools pools,
+            JdbcAdmissions admissions,
+            PoolScripts scripts,
+            PoolOwner owner,
+            Clock clock,
+            DirtyPools dirtyPools,
+            TransactionOperations transaction,
+            FirstComeSettings settings) {
+        this.lots = lots;
+        this.pools = pools;
+        this.admissions = admissions;
+        this.scripts = scripts;
+        this.owner = owner;
+        this.clock = clock;
+        this.dirtyPools = dirtyPools;
+        this.commits =
+                new GroupCommit<>(
+                        "write-entries",
+                        transaction,
+                        this::writeBatch,
+                        settings.batchMax(),
+                        LINGER,
+                        QUEUED_REQUESTS_MAX);
+    }
+
+    @Override
+    public GroupCommit<?, ?> commits() {
+        return commits;
+    }
+
+    /// Stores the entries with one commit. If that fails for another reason than an outage, each is
+    /// stored alone, so that an entry with an error fails only its own person.
+    ///
+    /// @return the reason for each entry that was not stored, by the entry's id
+    public Map<String, String> write(List<Entry> entries) {
+        try {
+            return entries.isEmpty() ? Map.of() : writeTogether(entries);
+        } catch (RuntimeException e) {
+            if (entries.size() == 1 || isOutage(e)) {
+                throw e;
+            }
+            Map<String, String> refusals = new HashMap<>();
+            entries.forEach(entry -> refusals.putAll(writeAlone(entry)));
+            return refusals;
+        }
+    }
+
+    /// An entry that fails stays in the pool's stream, where a `ReconcilerWorker` finds it.
+    private Map<String, String> writeAlone(Entry entry) {
+        try {
+            return writeTogether(List.of(entry));
+        } catch (RuntimeException e) {
+            if (isOutage(e)) {
+                throw e;
+            }
+            log.atError()
+                    .addKeyValue("pool", entry.poolId())
+                    .addKeyValue("entry", entry.id())
+                    .setCause(e)
+                    .log("entry not stored; will be retried");
+            return Map.of(entry.id(), "FAILED");
+        }
+    }
+
+    /// Whether every entry would fail in this way at the moment.
+    public static boolean isOutage(RuntimeException failure) {
+        return failure instanceof GroupCommit.Overloaded
+                || failure instanceof TransientDataAccessException
+                || Outage.isCauseOf(failure);
+    }
+
+    private Map<String, String> writeTogether(List<Entry> entries) {
+        var results = commits.commit(entries).iterator();
+        Map<String, String> refusals = new HashMap<>();
+        entries.forEach(
+                entry -> results.next().ifPresent(reason -> refusals.put(entry.id(), reason)));
+        return refusals;
+    }
+
+    private List<List<Optional<String>>> writeBatch(List<List<Entry>> requests) {
+        List<Entry> entries = requests.stream().flatMap(List::stream).toList();
+        var batch = new Batch(entries);
+        entries.forEach(batch::decide);
+        batch.store();
+        AfterCommit.run(() -> acknowledge(entries, batch.refusals.keySet()));
+        return requests.stream()
+                .map(request -> request.stream().map(batch::refusal).toList())
+                .toList();
+    }
+
+    /// Removes the stored entries from their streams in Redis. If this fails, an instance takes
+    /// them over later and finds that they are already stored.
+    private void acknowledge(List<Entry> entries, Set<String> refused) {
+        entries.stream()
+                .collect(Collectors.groupingBy(Entry::poolId))
+                .forEach((poolId, ofPool) -> {
+                    try {
+                        scripts.stored(poolId, ofPool, refused);
+                    } catch (DataAccessException e) {
+                        log.atWarn()
+                                .addKeyValue("pool", poolId)
+                                .addKeyValue("entries", ofPool.size())
+                                .setCause(e)
+                                .log("stored entries not acknowledged in Redis; will be retried");
+                    }
+                });
+    }
+
+    /// The rows of one transaction, changed in memory and saved at the end.
+    private final class Batch {
+
+        private final Map<UUID, PoolRow> poolRows;
+        private final Map<Ticket, AdmissionRow> stored = new HashMap<>();
+        private final Map<Ticket, AdmissionRow> changed = new LinkedHashMap<>();
+
+        /// The waiting or admitted ticket of each person.
+        private final Map<Person, Ticket> live = new HashMap<>();
+
+        private final Map<UUID, Long> takenUnits = new HashMap<>();
+        private final Map<Ticket, Long> positions = new HashMap<>();
+        private final Map<Ticket, Entry.Changed> admitted = new HashMap<>();
+        private final List<Entry.OfLot> changedLots = new ArrayList<>();
+        private final Map<String, String> refusals = new HashMap<>();
+
+        Batch(List<Entry> entries) {
+            poolRows = pools.lock(entries.stream().map(Entry::poolId).distinct().toList());
+            List<Admission> ofEntries = new ArrayList<>();
+            for (var entry : entries) {
+                if (entry instanceof Entry.Changed it) {
+                    ofEntries.add(it.admission());
+                }
+            }
+            for (var row : admissions.related(ofEntries)) {
+                stored.put(Ticket.of(row.admission()), row);
+                noteLive(row);
+            }
+        }
+
+        Optional<String> refusal(Entry entry) {
+            return Optional.ofNullable(refusals.get(entry.id()));
+        }
+
+        void decide(Entry entry) {
+            var pool = poolRows.get(entry.poolId());
+            if (pool == null || entry.epoch() != pool.epoch()) {
+                // The pool was rebuilt in Redis after this entry was decided, and the rebuilt pool
+                // does not include it.
+                refusals.put(entry.id(), "STALE");
+                return;
+            }
+            switch (entry) {
+                case Entry.Changed decision -> {
+                    switch (decision.change()) {
+                        case ADMITTED -> admit(decision, pool);
+                        case JOINED -> join(decision, pool);
+                        case LEFT -> leave(decision);
+                    }
+                }
+                case Entry.OfLot change -> changedLots.add(change);
+                case Entry.Closing _ -> {}
+            }
+        }
+
+        private void admit(Entry.Changed entry, PoolRow pool) {
+            var admission = entry.admission();
+            var ticket = Ticket.of(admission);
+            var row = row(ticket);
+            if (row != null && row.state() != AdmissionState.WAITING) {
+                if (row.state() == AdmissionState.REFUSED) {
+                    refusals.put(entry.id(), String.valueOf(row.code()));
+                }
+                return;
+            }
+            var other = live.get(Person.of(admission));
+            long units = takenUnits.getOrDefault(pool.poolId(), 0L) + admission.quantity();
+            if (other != null && !other.equals(ticket)) {
+                refuse(entry, "ALREADY_IN");
+            } else if (pool.taken() + units > pool.quantity()) {
+                refuse(entry, SOLD_OUT);
+            } else {
+                takenUnits.put(pool.poolId(), units);
+                admitted.put(ticket, entry);
+                change(admission, AdmissionState.ADMITTED, null);
+            }
+        }
+
+        private void join(Entry.Changed entry, PoolRow pool) {
+            var admission = entry.admission();
+            var ticket = Ticket.of(admission);
+            if (row(ticket) != null) {
+                return;
+            }
+            if (pool.isOver()) {
+                change(admission, AdmissionState.LEFT, UNSERVED);
+            } else if (live.containsKey(Person.of(admission))) {
+                refusals.put(entry.id(), "ALREADY_IN");
+            } else {
+                positions.put(ticket, entry.position());
+                change(admission, AdmissionState.WAITING, null);
+            }
+        }
+
+        private void leave(Entry.Changed entry) {
+            var row = row(Ticket.of(entry.admission()));
+            if (row == null || row.state() == AdmissionState.WAITING) {
+                change(entry.admission(), AdmissionState.LEFT, entry.unserved() ? UNSERVED : null);
+            }
+        }
+
+        private void refuse(Entry.Changed entry, String reason) {
+            refusals.put(entry.id(), reason);
+            change(entry.admission(), AdmissionState.REFUSED, reason);
+        }
+
+        private void change(Admission admission, AdmissionState state, @Nullable String code) {
+            var row = new AdmissionRow(admission, state, code);
+            var ticket = Ticket.of(admission);
+            changed.put(ticket, row);
+            live.remove(Person.of(admission), ticket);
+            noteLive(row);
+        }
+
+        private void noteLive(AdmissionRow row) {
+            if (row.state() == AdmissionState.WAITING || row.state() == AdmissionState.ADMITTED) {
+                live.put(Person.of(row.admission()), Ticket.of(row.admission()));
+            }
+        }
+
+        private @Nullable AdmissionRow row(Ticket ticket) {
+            var row = changed.get(ticket);
+            return row == null ? stored.get(ticket) : row;
+        }
+
+        void store() {
+            if (!admitted.isEmpty()) {
+                owner.admitted(inState(AdmissionState.ADMITTED))
+                        .forEach((admission, reason) -> {
+                            refuse(
+                                    Objects.requireNonNull(admitted.get(Ticket.of(admission))),
+                                    reason);
+                            takenUnits.merge(
+                                    admission.poolId(), (long) -admission.quantity(), Long::sum);
+                        });
+            }
+            if (!changed.isEmpty()) {
+                admissions.save(changed.values(), clock.instant());
+            }
+            lots.save(changedLots);
+            takenUnits.forEach(pools::take);
+            notifyOwner(
+                    inState(AdmissionState.WAITING).stream().map(this::position).toList(),
+                    owner::joined);
+            notifyOwner(inState(AdmissionState.LEFT, row -> row.code() == null), owner::left);
+            notifyOwner(
+                    inState(AdmissionState.LEFT, row -> UNSERVED.equals(row.code())),
+                    owner::unserved);
+            // The pool has shrunk while Redis served these people. They wait for no answer, so they
+            // have to be told.
+            notifyOwner(
+                    inState(
+                            AdmissionState.REFUSED,
+                            row -> SOLD_OUT.equals(row.code()) && row.admission().fromQueue()),
+                    owner::unserved);
+            // Redis still counts the units of refused admissions as held, so their pools are
+            // reconciled.
+            inState(AdmissionState.REFUSED).stream()
+                    .map(Admission::poolId)
+                    .distinct()
+                    .forEach(poolId -> AfterCommit.run(() -> dirtyPools.add(poolId)));
+        }
+
+        private List<Admission> inState(AdmissionState state) {
+            return inState(state, _ -> true);
+        }
+
+        private List<Admission> inState(AdmissionState state, Predicate<AdmissionRow> which) {
+            return changed.values().stream()
+                    .filter(row -> row.state() == state)
+                    .filter(which)
+                    .map(AdmissionRow::admission)
+                    .toList();
+        }
+
+        private QueuePosition position(Admission admission) {
+            long position = Objects.requireNonNull(positions.get(Ticket.of(admission)));
+            return new QueuePosition(
+                    admission.poolId(), admission.person(), admission.ticket(), position);
+        }
+
+        private static <T> void notifyOwner(List<T> people, Consumer<List<T>> method) {
+            if (!people.isEmpty()) {
+                method.accept(people);
+            }
+        }
+    }
+
+    private record Ticket(UUID poolId, long number) {
+
+        static Ticket of(Admission admission) {
+            return new Ticket(admission.poolId(), admission.ticket());
+        }
+    }
+
+    private record Person(UUID poolId, UUID id) {
+
+        static Person of(Admission admission) {
+            return new Person(admission.poolId(), admission.person());
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package com.winemall.firstcome.batches;
+
+import com.winemall.firstcome.pool.Attempt;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.springframework.http.ResponseEntity;
+
+/// The rules and the answers of one service for entries to its pools. [EntryBatches] applies them
+/// to the entries of a crowd.
+///
+/// @param <C> the service's command for an entry that has passed its checks
+public interface EntryApi<C> {
+
+    /// How long [#answerAlone] repeats an entry that waits for its turn.
+    Duration PATIENCE = Duration.ofSeconds(3);
+
+    /// The path of the request that enters this pool. Problem documents name it.
+    String path(String poolId);
+
+    /// Checks one entry. It is called for many entries in parallel.
+    ///
+    /// @throws ProblemException if the entry is refused
+    C check(UUID poolId, Caller caller, BatchedEntry entry);
+
+    /// Decides about the checked entries of one pool, in their order.
+    ///
+    /// @return one decision for each command
+    List<Decision> decide(UUID poolId, List<C> commands);
+
+    /// Decides an entry that did not come through a gateway as a batch of one, and repeats it as a
+    /// gateway would.
+    ///
+    /// @throws ProblemException if the entry is refused, or cannot be decided now
+    default ResponseEntity<?> answerAlone(UUID poolId, C command) {
+        var waited = Duration.ZERO;
+        while (waited.compareTo(PATIENCE) < 0) {
+            switch (decide(poolId, List.of(command)).getFirst()) {
+                case Decision.Answer(var response) -> {
+                    return response.get();
+                }
+                case Decision.Again(var after, var waitsFor) -> {
+                    LockSupport.parkNanos(after.toNanos());
+                    waited = waitsFor == Attempt.Wait.TURN ? waited.plus(after) : waited;
+                }
+            }
+        }
+        throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment");
+    }
+
+    /// What becomes of one entry.
+    sealed interface Decision {
+
+        /// @param response is called for many entries in parallel, because it may sign a receipt.
+        ///   It throws a `ProblemException` for a refusal.
+        record Answer(Supplier<ResponseEntity<?>> response) implements Decision {}
+
+        /// The gateway sends the entry again after this time.
+        record Again(Duration after, Attempt.Wait waitsFor) implements Decision {}
+    }
+}

@@ -1,0 +1,236 @@
+package com.winemall.firstcome.batches;
+
+import com.winemall.firstcome.admission.EntryWriter;
+import com.winemall.firstcome.batches.EntryApi.Decision;
+import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.starter.idempotency.IdempotencyKey;
+import com.winemall.starter.outbox.Rush;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.http.ResponseEntity;
+import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Answers the entries that have waited at the gateway, in the order of their arrival (ADR 51).
+/// Each entry has its customer's token, and gets the response that it would get as a single
+/// request. An entry that causes an exception fails alone.
+public class EntryBatches {
+
+    private static final Logger log = LoggerFactory.getLogger(EntryBatches.class);
+
+    /// The [Rush] lasts this long after the last batch of a crowd, which is enough for the sagas of
+    /// the winners to end.
+    private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
+
+    private final Watermarks watermarks;
+    private final JwtDecoder tokens;
+    private final JsonMapper json;
+    private final Rush rush;
+
+    EntryBatches(Watermarks watermarks, JwtDecoder tokens, JsonMapper json, Rush rush) {
+        this.watermarks = watermarks;
+        this.tokens = tokens;
+        this.json = json;
+        this.rush = rush;
+    }
+
+    /// Returns when all admissions of the batch are committed.
+    public <C> Replies answer(Batch batch, EntryApi<C> api) {
+        if (batch.watermark() != null) {
+            report(batch.watermark());
+        }
+        rush.observe(batch.entries().size(), WINNERS_SAGAS);
+        return rush.answerFirst(batch.entries().size(), () -> replies(batch, api));
+    }
+
+    /// While Redis is down, the entries that need it fail by themselves, and the others go on.
+    private void report(Watermarks.Watermark watermark) {
+        try {
+            watermarks.report(watermark, Watermarks.LEASE);
+        } catch (DataAccessException e) {
+            log.atDebug().setCause(e).log("watermark not stored; the gateway reports it again");
+        }
+    }
+
+    private <C> Replies replies(Batch batch, EntryApi<C> api) {
+        var run = new Run<>(api);
+        var slots = batch.entries().parallelStream().map(run::check).toList();
+        slots.stream()
+                .filter(slot -> slot.command != null)
+                .collect(Collectors.groupingBy(slot -> idOf(slot.poolId)))
+                .forEach(run::decide);
+        return new Replies(slots.parallelStream().map(run::reply).toList());
+    }
+
+    /// The work on one batch.
+    private final class Run<C> {
+
+        private final EntryApi<C> api;
+
+        /// Most of a crowd gets the same refusal, which is encoded once.
+        private final Map<Refusal, Reply> refusals = new ConcurrentHashMap<>();
+
+        Run(EntryApi<C> api) {
+            this.api = api;
+        }
+
+        Slot<C> check(BatchedEntry entry) {
+            var slot = new Slot<C>(entry.poolId());
+            try {
+                var caller = Caller.of(tokens.decode(entry.token().value()));
+                if (entry.key() != null) {
+                    IdempotencyKey.requireValid(entry.key());
+                }
+                slot.command = api.check(idOf(entry.poolId()), caller, entry);
+            } catch (RuntimeException e) {
+                slot.decision = refusal(problemOf(e, entry.poolId()));
+            }
+            return slot;
+        }
+
+        void decide(UUID poolId, List<Slot<C>> slots) {
+            var commands =
+                    slots.stream().map(slot -> Objects.requireNonNull(slot.command)).toList();
+            try {
+                var decisions = api.decide(poolId, commands).iterator();
+                slots.forEach(slot -> slot.decision = decisions.next());
+            } catch (RuntimeException e) {
+                if (slots.size() > 1 && !EntryWriter.isOutage(e)) {
+                    // Each entry is decided again alone, so that only the faulty one fails. A
+                    // person who was admitted before the exception now gets that admission.
+                    slots.forEach(slot -> decide(poolId, List.of(slot)));
+                } else {
+                    var refusal = refusal(problemOf(e, poolId.toString()));
+                    slots.forEach(slot -> slot.decision = refusal);
+                }
+            }
+        }
+
+        Reply reply(Slot<C> slot) {
+            try {
+                return switch (Objects.requireNonNull(slot.decision)) {
+                    case Decision.Again(var after, var waitsFor) ->
+                            new Reply(null, after.toMillis(), waitsFor);
+                    case Decision.Answer(var response) -> encoded(response.get());
+                };
+            } catch (RuntimeException e) {
+                var problem = problemOf(e, slot.poolId);
+                return refusals.computeIfAbsent(
+                        new Refusal(
+                                slot.poolId,
+                                problem.problem(),
+                                problem.detail(),
+                                problem.members(),
+                                problem.headers()),
+                        _ ->
+                                encoded(
+                                        ResponseEntity.status(problem.problem().status())
+                                                .headers(headers ->
+                                                        headers.setAll(problem.headers()))
+                                                .body(problem.document(api.path(slot.poolId)))));
+            }
+        }
+    }
+
+    private static UUID idOf(String poolId) {
+        try {
+            return UUID.fromString(poolId);
+        } catch (IllegalArgumentException _) {
+            throw ProblemException.invalid("id", "has the wrong type");
+        }
+    }
+
+    private static Decision refusal(ProblemException problem) {
+        return new Decision.Answer(() -> {
+            throw problem;
+        });
+    }
+
+    /// The body of a repeated idempotent request is the stored JSON string, which must not be
+    /// encoded again.
+    private Reply encoded(ResponseEntity<?> response) {
+        var body =
+                response.getBody() instanceof String stored
+                        ? stored
+                        : json.writeValueAsString(response.getBody());
+        var headers = response.getHeaders().toSingleValueMap();
+        return new Reply(new Response(response.getStatusCode().value(), headers, body), null, null);
+    }
+
+    private static ProblemException problemOf(RuntimeException failure, String poolId) {
+        if (failure instanceof ProblemException refusal) {
+            return refusal;
+        }
+        if (failure instanceof BadJwtException) {
+            return new ProblemException(
+                    CommonProblem.UNAUTHENTICATED, "The access token is invalid or expired");
+        }
+        if (failure instanceof JwtException || EntryWriter.isOutage(failure)) {
+            log.atWarn()
+                    .addKeyValue("pool", poolId)
+                    .addKeyValue("reason", failure.toString())
+                    .log("entry not decided during an outage");
+            return new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment");
+        }
+        log.atError().addKeyValue("pool", poolId).setCause(failure).log("entry failed");
+        return new ProblemException(
+                CommonProblem.INTERNAL_ERROR, "The error was logged; try again later");
+    }
+
+    /// One entry on its way through a [Run].
+    private static final class Slot<C> {
+        final String poolId;
+        @Nullable C command;
+        @Nullable Decision decision;
+
+        Slot(String poolId) {
+            this.poolId = poolId;
+        }
+    }
+
+    private record Refusal(
+            String poolId,
+            Problem problem,
+            String detail,
+            Map<String, Object> members,
+            Map<String, String> headers) {}
+
+    /// What the gateway sends.
+    ///
+    /// @param entries empty if the gateway only reports its watermark
+    /// @param watermark absent if the caller holds no other entries
+    public record Batch(List<BatchedEntry> entries, Watermarks.@Nullable Watermark watermark) {}
+
+    /// @param replies one for each entry
+    public record Replies(List<Reply> replies) {}
+
+    /// Has either a response or the other two fields.
+    ///
+    /// @param againAfter milliseconds after which the gateway sends the entry in another batch
+    /// @param waitsFor of an entry that is sent again; see [Attempt.Again]
+    public record Reply(
+            @Nullable Response response,
+            @Nullable Long againAfter,
+            Attempt.@Nullable Wait waitsFor) {}
+
+    /// The response for the customer.
+    ///
+    /// @param body as JSON
+    public record Response(int status, Map<String, String> headers, String body) {}
+}

@@ -1,0 +1,41 @@
+package com.winemall.firstcome.pool;
+
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// One person's place in a pool, waiting or admitted.
+///
+/// @param ticket the order of arrival
+/// @param reference the id of what the admission becomes, such as an order
+/// @param request identifies a repeated request
+/// @param quantity the units that the person waits for or was admitted to, also if some of them
+///   were given back later
+/// @param upTo the units that a person who accepts fewer has asked for; 0 if the person takes all
+///   or none
+/// @param number the position among the pool's admissions, from 1; null while the person waits
+/// @param arrivedAt when the request reached the gateway, but never earlier than the previous
+///   arrival that Redis decided
+/// @param admittedAt equal to `arrivedAt` unless the person waited in the queue
+public record Admission(
+        UUID poolId,
+        long ticket,
+        UUID person,
+        UUID reference,
+        @Nullable String request,
+        int quantity,
+        int upTo,
+        @Nullable Long number,
+        Instant arrivedAt,
+        @Nullable Instant admittedAt) {
+
+    /// Returns whether the person has asked for these units.
+    public boolean answers(int asked, boolean acceptsFewer) {
+        return acceptsFewer ? upTo == asked : upTo == 0 && quantity == asked;
+    }
+
+    /// Whether the person waited in the queue.
+    public boolean fromQueue() {
+        return admittedAt != null && !admittedAt.equals(arrivedAt);
+    }
+}

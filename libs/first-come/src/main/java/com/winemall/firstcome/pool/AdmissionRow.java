@@ -1,0 +1,16 @@
+package com.winemall.firstcome.pool;
+
+import org.jspecify.annotations.Nullable;
+
+/// A row of `place`.
+///
+/// @param code the reason why the admission was refused, or the name under which the statistics
+///   count its end
+/// @param givenBack see `Admissions.reduce`
+public record AdmissionRow(
+        Admission admission, AdmissionState state, @Nullable String code, int givenBack) {
+
+    public AdmissionRow(Admission admission, AdmissionState state, @Nullable String code) {
+        this(admission, state, code, 0);
+    }
+}

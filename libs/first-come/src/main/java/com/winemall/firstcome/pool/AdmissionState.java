@@ -1,0 +1,13 @@
+package com.winemall.firstcome.pool;
+
+public enum AdmissionState {
+    WAITING,
+    ADMITTED,
+    SOLD,
+    /// Left the queue without units.
+    LEFT,
+    /// The units were given back.
+    RELEASED,
+    /// Admitted by Redis, refused by PostgreSQL or the pool's owner.
+    REFUSED
+}

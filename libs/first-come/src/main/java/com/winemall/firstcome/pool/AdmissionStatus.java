@@ -1,0 +1,13 @@
+package com.winemall.firstcome.pool;
+
+/// A person's current place in a pool.
+public sealed interface AdmissionStatus
+        permits AdmissionResult.Admitted,
+                AdmissionResult.Waiting,
+                AdmissionResult.InWaitingRoom,
+                AdmissionResult.InLottery,
+                AdmissionResult.NotReady,
+                AdmissionStatus.NotEntered {
+
+    record NotEntered() implements AdmissionStatus {}
+}

@@ -1,0 +1,53 @@
+package com.winemall.firstcome.pool;
+
+import java.util.UUID;
+
+/// An entry of a pool's stream: a decision of Redis that PostgreSQL has to store.
+public sealed interface Entry {
+
+    UUID poolId();
+
+    /// The id in the stream.
+    String id();
+
+    /// The pool's epoch when it was decided.
+    int epoch();
+
+    /// @param position in the queue, if the person joined it
+    /// @param unserved whether the person left because the units will not suffice
+    record Changed(
+            UUID poolId,
+            String id,
+            int epoch,
+            Change change,
+            Admission admission,
+            long position,
+            boolean unserved)
+            implements Entry {
+
+        /// Units that Redis counts as unwritten until the entry is stored.
+        public int units() {
+            return change == Change.ADMITTED ? admission.quantity() : 0;
+        }
+    }
+
+    /// A lot was taken, drawn or given up.
+    ///
+    /// @param version orders the changes of lots within an epoch
+    record OfLot(String id, int epoch, long version, Lot lot) implements Entry {
+
+        @Override
+        public UUID poolId() {
+            return lot.poolId();
+        }
+    }
+
+    /// The pool closed. Admissions before this entry still count.
+    record Closing(UUID poolId, String id, int epoch) implements Entry {}
+
+    enum Change {
+        ADMITTED,
+        JOINED,
+        LEFT
+    }
+}

@@ -1,0 +1,53 @@
+package com.winemall.firstcome.pool;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.UUID;
+import tools.jackson.databind.json.JsonMapper;
+
+/// A person's part in the [Lottery] of one opening.
+///
+/// @param drawAt the opening
+/// @param hash the lot with the lower hash is drawn first. It must not be shown before the pool has
+///   closed.
+/// @param quantity the units that the person has asked for
+/// @param reference of the [Admission] that the lot may become
+/// @param arrival the request that the draw decides, as `enter.lua` has encoded it
+public record Lot(
+        UUID poolId,
+        UUID person,
+        Instant drawAt,
+        String hash,
+        int quantity,
+        UUID reference,
+        State state,
+        String arrival) {
+
+    public enum State {
+        UNDRAWN,
+        /// The lot had its turn, whether or not there were units for it.
+        DRAWN,
+        /// The person left the lottery or the shop before the draw.
+        LEFT
+    }
+
+    public static Lot of(UUID poolId, State state, String arrival) {
+        var fields = JsonMapper.shared().readTree(arrival);
+        return new Lot(
+                poolId,
+                UUID.fromString(fields.required("person").asString()),
+                Instant.EPOCH.plus(
+                        Long.parseLong(fields.required("draw_at").asString()), ChronoUnit.MICROS),
+                fields.required("lot").asString(),
+                Integer.parseInt(fields.required("quantity").asString()),
+                UUID.fromString(fields.required("reference").asString()),
+                state,
+                arrival);
+    }
+
+    /// Leaves the hash out.
+    @Override
+    public String toString() {
+        return "Lot[" + reference + ", " + state + "]";
+    }
+}

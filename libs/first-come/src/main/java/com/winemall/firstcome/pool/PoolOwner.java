@@ -1,0 +1,55 @@
+package com.winemall.firstcome.pool;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/// The service whose units a pool gives out. Except for [#moved], each method is called once for
+/// each change, in the transaction that stores the change.
+public interface PoolOwner {
+
+    /// Creates what the admissions stand for, such as orders or coupons.
+    ///
+    /// @return the refused admissions, with the reason; their units are given back
+    Map<Admission, String> admitted(List<Admission> admissions);
+
+    /// These people have joined the queue.
+    void joined(List<QueuePosition> people);
+
+    /// These people have left the queue.
+    void left(List<Admission> admissions);
+
+    /// These people have left the queue without units: the pool closed, or they wanted more units
+    /// than can still become free.
+    void unserved(List<Admission> admissions);
+
+    /// Returns whether a person whose confirmed admission the database has lost is admitted again,
+    /// if there are still enough units. That is safe only if no other service has worked on what
+    /// the admission stood for. A preview asks this outside any transaction.
+    default boolean admitsAgainAfterLoss() {
+        return false;
+    }
+
+    /// These people were told that they are admitted, but the database has lost that, and they are
+    /// not admitted again. Their numbers are never given to other people.
+    default void lost(List<Admission> admissions) {
+        unserved(admissions);
+    }
+
+    /// The queue has moved. Not part of a transaction, and not repeated if it fails.
+    ///
+    /// @param head the first people in the queue, in order
+    /// @param at when they had these positions; they may have been admitted since
+    void moved(List<QueuePosition> head, Instant at);
+
+    /// Called before the pool is locked to be settled, perhaps more than once. If the owner changes
+    /// pools elsewhere while it holds a lock of its own, it must take that lock here. The two locks
+    /// are then always taken in the same order, which avoids deadlocks.
+    default void settling(UUID poolId) {}
+
+    /// The pool is closed and all its admissions are stored.
+    ///
+    /// @param withdrawn units that were not given out
+    void settled(UUID poolId, long withdrawn);
+}

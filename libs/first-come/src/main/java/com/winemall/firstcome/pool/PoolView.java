@@ -1,0 +1,24 @@
+package com.winemall.firstcome.pool;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// @param held units that are admitted and neither sold nor given back
+/// @param withdrawn units that were left when the pool closed, or were given back later
+/// @param waiting people in the queue
+public record PoolView(
+        UUID poolId,
+        PoolState state,
+        @Nullable String pauseReason,
+        long free,
+        long held,
+        long sold,
+        long withdrawn,
+        long waiting) {
+
+    /// A pool with a queue counts as sold out, because any free units are kept for the people in
+    /// the queue.
+    public boolean soldOut() {
+        return free <= 0 || waiting > 0;
+    }
+}

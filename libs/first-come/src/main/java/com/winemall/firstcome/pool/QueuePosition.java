@@ -1,0 +1,7 @@
+package com.winemall.firstcome.pool;
+
+import java.util.UUID;
+
+/// @param ticket of the [Admission]; the lowest in the queue is first
+/// @param position from 1; it never grows
+public record QueuePosition(UUID poolId, UUID person, long ticket, long position) {}

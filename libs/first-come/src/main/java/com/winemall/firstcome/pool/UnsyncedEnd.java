@@ -1,0 +1,19 @@
+package com.winemall.firstcome.pool;
+
+import java.util.UUID;
+
+/// An admission that has ended or given units back in PostgreSQL, and not yet in Redis.
+///
+/// @param givenBack all units that it has given back so far
+/// @param state ADMITTED, SOLD, RELEASED or REFUSED
+/// @param code the name under which the statistics count the end; empty if they do not count it
+/// @param epoch of the pool when it ended
+public record UnsyncedEnd(
+        UUID poolId,
+        long ticket,
+        UUID person,
+        int quantity,
+        int givenBack,
+        AdmissionState state,
+        String code,
+        int epoch) {}

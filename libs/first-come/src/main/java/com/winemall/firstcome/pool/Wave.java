@@ -1,0 +1,15 @@
+package com.winemall.firstcome.pool;
+
+import java.time.Instant;
+import java.util.List;
+
+/// The terms for one person in a pool that opens in waves, such as a release with tiers.
+///
+/// @param perPerson units, at most the pool's own limit
+/// @param opensAt for this person, by the clock of Redis
+/// @param kept the units that are kept back for later waves, in the order of their openings
+public record Wave(int perPerson, Instant opensAt, List<Kept> kept) {
+
+    /// @param until when the next wave opens
+    public record Kept(Instant until, long units) {}
+}

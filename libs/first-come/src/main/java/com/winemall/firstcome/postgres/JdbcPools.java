@@ -1,0 +1,280 @@
+package com.winemall.firstcome.postgres;
+
+import static com.winemall.starter.jdbc.Rows.instant;
+import static com.winemall.starter.jdbc.Rows.instantOrNull;
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.longs;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.pool.SecondCount;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The tables `pool`, `pool_second` and `pool_total`.
+public class JdbcPools {
+
+    private static final String COLUMNS =
+            """
+            select pool_id, quantity, taken, per_person, has_line, rate, opens_at, closes_at, state,
+                   pause_reason, epoch
+            from pool
+            """;
+
+    private final JdbcClient jdbc;
+
+    JdbcPools(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    public void insert(PoolTerms terms) {
+        jdbc.sql(
+                        """
+                        insert into pool (pool_id, quantity, per_person, has_line, rate, opens_at, closes_at)
+                        values (:id, :quantity, :perPerson, :line, :rate, :opensAt, :closesAt)
+                        on conflict (pool_id) do nothing
+                        """)
+                .param("id", terms.poolId())
+                .param("quantity", terms.quantity())
+                .param("perPerson", terms.perPerson())
+                .param("line", terms.hasQueue())
+                .param("rate", terms.rate())
+                .param("opensAt", utc(terms.opensAt()))
+                .param("closesAt", utc(terms.closesAt()))
+                .update();
+    }
+
+    public Optional<PoolRow> find(UUID poolId) {
+        return jdbc.sql(COLUMNS + "where pool_id = :id")
+                .param("id", poolId)
+                .query(JdbcPools::read)
+                .optional();
+    }
+
+    public List<PoolRow> findAll(Collection<UUID> poolIds) {
+        return jdbc.sql(COLUMNS + "where pool_id = any(:ids::uuid[])")
+                .param("ids", texts(poolIds, id -> id))
+                .query(JdbcPools::read)
+                .list();
+    }
+
+    /// Locks pools in the order of their ids.
+    public Map<UUID, PoolRow> lock(Collection<UUID> poolIds) {
+        return jdbc
+                .sql(COLUMNS + "where pool_id = any(:ids::uuid[]) order by pool_id for update")
+                .param("ids", texts(poolIds, id -> id))
+                .query(JdbcPools::read)
+                .list()
+                .stream()
+                .collect(Collectors.toMap(PoolRow::poolId, pool -> pool));
+    }
+
+    public List<PoolRow> unsettled() {
+        return jdbc.sql(COLUMNS + "where state <> 'SETTLED' order by pool_id")
+                .query(JdbcPools::read)
+                .list();
+    }
+
+    /// @return whether the pool was in one of the states `from`
+    public boolean changeState(
+            UUID poolId, List<PoolState> from, PoolState to, @Nullable String pauseReason) {
+        return jdbc.sql(
+                                """
+                                update pool set state = :to, pause_reason = :reason
+                                where pool_id = :id and state = any(:from)
+                                """)
+                        .param("id", poolId)
+                        .param("from", texts(from, state -> state))
+                        .param("to", to.name())
+                        .param("reason", pauseReason)
+                        .update()
+                == 1;
+    }
+
+    /// @return whether the pool was not closed yet
+    public boolean closeAt(UUID poolId, Instant closesAt) {
+        return jdbc.sql(
+                                """
+                                update pool set closes_at = :closesAt
+                                where pool_id = :id and state in ('OPEN', 'PAUSED')
+                                """)
+                        .param("id", poolId)
+                        .param("closesAt", utc(closesAt))
+                        .update()
+                == 1;
+    }
+
+    /// Closes the pool if its time is over. The time may have changed since the pool was read.
+    public void closeIfOver(UUID poolId, Instant now) {
+        jdbc.sql(
+                        """
+                        update pool set state = 'CLOSED', pause_reason = null
+                        where pool_id = :id and state in ('OPEN', 'PAUSED') and closes_at <= :now
+                        """)
+                .param("id", poolId)
+                .param("now", utc(now))
+                .update();
+    }
+
+    public void grow(UUID poolId, long units) {
+        jdbc.sql("update pool set quantity = quantity + :units where pool_id = :id")
+                .param("id", poolId)
+                .param("units", units)
+                .update();
+    }
+
+    /// @return whether the pool was not closed, and had that many free units
+    public boolean shrink(UUID poolId, long units) {
+        return jdbc.sql(
+                                """
+                                update pool set quantity = quantity - :units
+                                where pool_id = :id and state in ('OPEN', 'PAUSED') and taken <= quantity - :units
+                                """)
+                        .param("id", poolId)
+                        .param("units", units)
+                        .update()
+                == 1;
+    }
+
+    /// @param units newly admitted, or negative if given back
+    public void take(UUID poolId, long units) {
+        jdbc.sql("update pool set taken = taken + :units where pool_id = :id")
+                .param("id", poolId)
+                .param("units", units)
+                .update();
+    }
+
+    public void setEpoch(UUID poolId, int epoch) {
+        jdbc.sql("update pool set epoch = :epoch where pool_id = :id")
+                .param("id", poolId)
+                .param("epoch", epoch)
+                .update();
+    }
+
+    /// If a counter exists already, the larger value is kept.
+    public void saveCounts(UUID poolId, List<SecondCount> counts) {
+        jdbc.sql(
+                        """
+                        insert into pool_second (pool_id, at, code, count)
+                        select :id, at, code, count
+                        from unnest(:ats::timestamptz[], :codes, :counts) as second (at, code, count)
+                        on conflict (pool_id, at, code) do update
+                        set count = excluded.count where pool_second.count < excluded.count
+                        """)
+                .param("id", poolId)
+                .param("ats", texts(counts, SecondCount::at))
+                .param("codes", texts(counts, SecondCount::code))
+                .param("counts", longs(counts, SecondCount::count))
+                .update();
+    }
+
+    /// Replaces the counters of admissions by the number of stored ones.
+    public void recountAdmitted(UUID poolId) {
+        jdbc.sql("delete from pool_second where pool_id = :id and code = 'admitted'")
+                .param("id", poolId)
+                .update();
+        jdbc.sql(
+                        """
+                        insert into pool_second (pool_id, at, code, count)
+                        select pool_id, date_trunc('second', admitted_at), 'admitted', count(*)
+                        from place
+                        where pool_id = :id and number is not null
+                        group by pool_id, date_trunc('second', admitted_at)
+                        on conflict (pool_id, at, code) do update set count = excluded.count
+                        """)
+                .param("id", poolId)
+                .update();
+    }
+
+    /// Adds the unsynced ends of admissions to the statistics. Redis normally counts an end when it
+    /// applies it, but a rebuilt or deleted pool will never apply these.
+    public void countUnsynced(UUID poolId) {
+        jdbc.sql(
+                        """
+                        insert into pool_second (pool_id, at, code, count)
+                        select pool_id, date_trunc('second', ended_at), code, count(*)
+                        from place
+                        where pool_id = :id and untold_epoch is not null and code <> ''
+                          and state <> 'REFUSED'
+                        group by pool_id, date_trunc('second', ended_at), code
+                        on conflict (pool_id, at, code) do update
+                        set count = pool_second.count + excluded.count
+                        """)
+                .param("id", poolId)
+                .update();
+    }
+
+    /// Deletes old counters of settled pools, and adds them to the totals of their pools.
+    ///
+    /// @return how many were deleted
+    public int sumUpCounts(Instant before, int max) {
+        return jdbc.sql(
+                        """
+                        with old as (
+                            delete from pool_second
+                            where ctid = any(array(
+                                select second.ctid from pool_second second join pool using (pool_id)
+                                where state = 'SETTLED' and at < :before
+                                limit :max
+                                for update of second skip locked))
+                            returning pool_id, code, count),
+                        summed as (
+                            insert into pool_total (pool_id, code, count)
+                            select pool_id, code, sum(count) from old
+                            group by pool_id, code
+                            order by pool_id, code
+                            on conflict (pool_id, code) do update set count = pool_total.count + excluded.count)
+                        select count(*) from old
+                        """)
+                .param("before", utc(before))
+                .param("max", max)
+                .query(Integer.class)
+                .single();
+    }
+
+    /// Returns the sums of the counters that [#sumUpCounts] has deleted, by their code.
+    public Map<String, Long> earlierTotals(UUID poolId) {
+        return jdbc
+                .sql("select code, count from pool_total where pool_id = :id")
+                .param("id", poolId)
+                .query((row, _) -> Map.entry(row.getString("code"), row.getLong("count")))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    public List<SecondCount> counts(UUID poolId) {
+        return jdbc.sql("select at, code, count from pool_second where pool_id = :id order by at")
+                .param("id", poolId)
+                .query((row, _) ->
+                        new SecondCount(
+                                instant(row, "at"), row.getString("code"), row.getLong("count")))
+                .list();
+    }
+
+    private static PoolRow read(ResultSet row, int number) throws SQLException {
+        return new PoolRow(
+                row.getObject("pool_id", UUID.class),
+                row.getLong("quantity"),
+                row.getLong("taken"),
+                row.getInt("per_person"),
+                row.getBoolean("has_line"),
+                row.getInt("rate"),
+                instant(row, "opens_at"),
+                instantOrNull(row, "closes_at"),
+                PoolState.valueOf(row.getString("state")),
+                row.getString("pause_reason"),
+                row.getInt("epoch"));
+    }
+}

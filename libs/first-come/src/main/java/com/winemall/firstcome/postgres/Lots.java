@@ -1,0 +1,127 @@
+package com.winemall.firstcome.postgres;
+
+import static com.winemall.starter.jdbc.Rows.utc;
+import static com.winemall.starter.jdbc.SqlArrays.ints;
+import static com.winemall.starter.jdbc.SqlArrays.longs;
+import static com.winemall.starter.jdbc.SqlArrays.texts;
+
+import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.Lot;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The table `lot`.
+public class Lots {
+
+    private static final int READ_AT_ONCE = 500;
+
+    private final JdbcClient jdbc;
+
+    Lots(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns the person's lot for the latest opening, whatever has become of it.
+    public Optional<Lot> lastOf(UUID poolId, UUID person) {
+        return jdbc.sql(
+                        """
+                        select pool_id, state, arrival from lot
+                        where pool_id = :id and person = :person
+                        order by draw_at desc limit 1
+                        """)
+                .param("id", poolId)
+                .param("person", person)
+                .query(Lots::read)
+                .optional();
+    }
+
+    /// Stores the newest change of each lot, unless its row has a newer one.
+    public void save(List<Entry.OfLot> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        insert into lot (pool_id, person, draw_at, hash, quantity, reference, state,
+                            arrival, epoch, version)
+                        select distinct on (pool_id, person, draw_at)
+                            pool_id, person, draw_at, hash, quantity, reference, state, arrival,
+                            epoch, version
+                        from unnest(:pools::uuid[], :people::uuid[], :draws::timestamptz[], :hashes,
+                            :quantities, :references::uuid[], :states, :arrivals, :epochs, :versions)
+                            as change (pool_id, person, draw_at, hash, quantity, reference, state,
+                                arrival, epoch, version)
+                        order by pool_id, person, draw_at, version desc
+                        on conflict on constraint lot_pkey do update
+                        set quantity = excluded.quantity, reference = excluded.reference,
+                            state = excluded.state, arrival = excluded.arrival,
+                            epoch = excluded.epoch, version = excluded.version
+                        where (lot.epoch, lot.version) < (excluded.epoch, excluded.version)
+                        """)
+                .param("pools", texts(changes, Entry.OfLot::poolId))
+                .param("people", texts(changes, it -> it.lot().person()))
+                .param("draws", texts(changes, it -> it.lot().drawAt()))
+                .param("hashes", texts(changes, it -> it.lot().hash()))
+                .param("quantities", ints(changes, it -> it.lot().quantity()))
+                .param("references", texts(changes, it -> it.lot().reference()))
+                .param("states", texts(changes, it -> it.lot().state()))
+                .param("arrivals", texts(changes, it -> it.lot().arrival()))
+                .param("epochs", ints(changes, Entry.OfLot::epoch))
+                .param("versions", longs(changes, Entry.OfLot::version))
+                .update();
+    }
+
+    /// Stores those of these lots that have no row. They count as older than any change.
+    public void addMissing(List<Lot> lots) {
+        save(lots.stream().map(lot -> new Entry.OfLot("", 0, 0, lot)).toList());
+    }
+
+    /// Returns the next lots in the order of their draws.
+    ///
+    /// @param after null for the first ones
+    public List<Lot> inOrder(UUID poolId, @Nullable Lot after) {
+        return next(poolId, after, "true");
+    }
+
+    /// Like [#inOrder], for the lots that a rebuild needs: those that have yet to be drawn, and
+    /// those of the people in the queue.
+    public List<Lot> current(UUID poolId, @Nullable Lot after) {
+        return next(
+                poolId,
+                after,
+                """
+                case lot.state when 'UNDRAWN' then place.state is null
+                               else place.state = 'WAITING' end
+                """);
+    }
+
+    private List<Lot> next(UUID poolId, @Nullable Lot after, String condition) {
+        return jdbc.sql(
+                        """
+                        select lot.pool_id, lot.state, arrival
+                        from lot left join place using (reference)
+                        where lot.pool_id = :id and (draw_at, hash) > (:drawAt, :hash) and %s
+                        order by draw_at, hash limit :limit
+                        """
+                                .formatted(condition))
+                .param("id", poolId)
+                .param("drawAt", utc(after == null ? Instant.EPOCH : after.drawAt()))
+                .param("hash", after == null ? "" : after.hash())
+                .param("limit", READ_AT_ONCE)
+                .query(Lots::read)
+                .list();
+    }
+
+    private static Lot read(ResultSet row, int number) throws SQLException {
+        return Lot.of(
+                row.getObject("pool_id", UUID.class),
+                Lot.State.valueOf(row.getString("state")),
+                row.getString("arrival"));
+    }
+}

@@ -1,0 +1,126 @@
+package com.winemall.firstcome.proof;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.Lot;
+import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.secret.SecretSetting;
+import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
+
+/// Signed receipts (JWS, ES256) with which a customer can prove their place or their lot in the
+/// [AdmissionLog].
+public class AdmissionReceipts {
+
+    private static final String PROPERTY = "winemall.first-come.receipt-key";
+    private static final SecretSetting SETTING =
+            new SecretSetting(
+                    PROPERTY,
+                    """
+                    {"kty":"EC","crv":"P-256","kid":"local","d":"L08WcBnsr-5i5H80JYnZ8eag28PoeT_ffJ0D7x19egk","x":"NYPsD3HBdHkhfoXDV5KKwlkwrfyg1ETc4Zu-INEkg30","y":"pgkY5VerZyxFyKzS60jS5WekW_qV77MaYVqChDCMsHw"}\
+                    """);
+    private static final String ACTION =
+            "Set it to a private JWK on the curve P-256 with a kid, the same for all instances";
+    private static final JOSEObjectType OF_PLACE = new JOSEObjectType("place-receipt+jwt");
+    private static final JOSEObjectType OF_LOT = new JOSEObjectType("lot-receipt+jwt");
+
+    private static final int WARM_UP_SIGNATURES = 150;
+
+    private final Lotteries lotteries;
+    private final ECKey key;
+    private final ECDSASigner signer;
+
+    /// @throws InvalidSetting if the key is missing or invalid, or if it is the published key of
+    ///   the local mall and this is another installation
+    AdmissionReceipts(FirstComeSettings settings, Lotteries lotteries, Environment environment) {
+        this.lotteries = lotteries;
+        var text =
+                new String(
+                        SETTING.require(settings.receiptKey(), environment),
+                        StandardCharsets.UTF_8);
+        try {
+            this.key = ECKey.parse(text);
+            this.signer = new ECDSASigner(this.key);
+        } catch (ParseException | JOSEException | IllegalArgumentException _) {
+            throw new InvalidSetting(PROPERTY, "is not a private key", ACTION);
+        }
+        if (!this.key.getCurve().equals(Curve.P_256) || this.key.getKeyID() == null) {
+            throw new InvalidSetting(PROPERTY, "is not on P-256 or has no kid", ACTION);
+        }
+    }
+
+    /// The first signatures of a JVM take ten times as long as later ones, and the first winners of
+    /// a release would wait for them. So some dummy receipts are signed at startup.
+    @EventListener(ApplicationReadyEvent.class)
+    void warmUp() {
+        Thread.ofPlatform()
+                .name("receipts-warm-up")
+                .daemon()
+                .start(() ->
+                        IntStream.range(0, WARM_UP_SIGNATURES)
+                                .forEach(
+                                        _ -> signed(OF_PLACE, new JWTClaimsSet.Builder().build())));
+    }
+
+    /// @param admission with a number
+    public String receipt(Admission admission) {
+        var claims =
+                new JWTClaimsSet.Builder()
+                        .subject(admission.person().toString())
+                        .claim("pool", admission.poolId().toString())
+                        .claim("number", Objects.requireNonNull(admission.number()))
+                        .claim("units", admission.quantity())
+                        .claim("arrivedAt", admission.arrivedAt().toString())
+                        .claim("admittedAt", Objects.toString(admission.admittedAt()))
+                        .claim("lotteryHash", lotteries.hashOf(admission.poolId()))
+                        .build();
+        return signed(OF_PLACE, claims);
+    }
+
+    /// The receipt does not reveal whether the lot is a good one.
+    public String receipt(Lot lot) {
+        var claims =
+                new JWTClaimsSet.Builder()
+                        .subject(lot.person().toString())
+                        .claim("pool", lot.poolId().toString())
+                        .claim("units", lot.quantity())
+                        .claim("drawAt", lot.drawAt().toString())
+                        .claim("lotteryHash", lotteries.hashOf(lot.poolId()))
+                        .build();
+        return signed(OF_LOT, claims);
+    }
+
+    private String signed(JOSEObjectType type, JWTClaimsSet claims) {
+        var header =
+                new JWSHeader.Builder(JWSAlgorithm.ES256).type(type).keyID(key.getKeyID()).build();
+        var receipt = new SignedJWT(header, claims);
+        try {
+            receipt.sign(signer);
+        } catch (JOSEException e) {
+            throw new IllegalStateException(e);
+        }
+        return receipt.serialize();
+    }
+
+    /// The keys that verify receipts, as a JWK set.
+    public Map<String, Object> publicKeys() {
+        return new JWKSet(key.toPublicJWK()).toJSONObject();
+    }
+}

@@ -1,0 +1,467 @@
+package com.winemall.firstcome.redis;
+
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionRow;
+import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.LastGiven;
+import com.winemall.firstcome.pool.Lot;
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.QueuePosition;
+import com.winemall.firstcome.pool.SecondCount;
+import com.winemall.firstcome.pool.UnsyncedEnd;
+import com.winemall.firstcome.pool.Wave;
+import com.winemall.starter.FreshIds;
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisLoadingException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.RedisConnectionFailureException;
+import org.springframework.data.redis.RedisSystemException;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
+
+/// Runs the Lua scripts. Each script is one atomic decision about one pool.
+///
+/// Every method throws Spring's `DataAccessException` if Redis does not answer. The script may have
+/// run nevertheless; a `ReconcilerWorker` stores the entries that it made.
+public class PoolScripts {
+
+    /// The maximum number of entries, people or ended admissions in one call of Redis or
+    /// PostgreSQL.
+    public static final int CHUNK = 500;
+
+    private static final int POSITIONS_MAX = 200;
+    private static final Duration POSITIONS_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Logger log = LoggerFactory.getLogger(PoolScripts.class);
+
+    private final StringRedisTemplate redis;
+
+    /// This instance's name in the consumer group of the streams.
+    private final String writer;
+
+    private final Duration takeoverDelay;
+
+    public PoolScripts(StringRedisTemplate redis, FreshIds ids, FirstComeSettings settings) {
+        this.redis = redis;
+        this.writer = ids.next().toString();
+        this.takeoverDelay = settings.takeoverDelay();
+    }
+
+    /// @param watermark see [Watermarks#earliest]
+    /// @param lots gives the lot of a person
+    /// @param newTickets for the waiting room
+    public Entered enter(
+            UUID poolId,
+            List<Arrival> arrivals,
+            @Nullable Instant watermark,
+            Function<UUID, String> lots,
+            Supplier<String> newTickets) {
+        List<Object> arguments = new ArrayList<>(List.of(writer, CHUNK, microsOrEmpty(watermark)));
+        for (var arrival : arrivals) {
+            arguments.add(arrival.person());
+            arguments.add(lots.apply(arrival.person()));
+            arguments.add(arrival.reference());
+            arguments.add(Objects.requireNonNullElse(arrival.request(), ""));
+            arguments.add(arrival.quantity());
+            arguments.add(arrival.acceptsFewer() ? 1 : 0);
+            arguments.add(Objects.requireNonNullElse(arrival.ticket(), ""));
+            arguments.add(newTickets.get());
+            arguments.add(microsOrEmpty(arrival.at()));
+            arguments.add(TimeUnit.MICROSECONDS.convert(arrival.lotteryWindow()));
+            arguments.addAll(fields(arrival.wave()));
+        }
+        var reply = run(Script.ENTER, poolId, arguments.toArray());
+        return new Entered(reply.entries(0), reply.replies(1));
+    }
+
+    /// Runs a lottery's draw that is due, if no arrival has started it or the last script did not
+    /// finish it.
+    public List<Entry> draw(UUID poolId, @Nullable Instant watermark) {
+        return run(Script.ENTER, poolId, writer, CHUNK, microsOrEmpty(watermark)).entries(0);
+    }
+
+    public static String microsOrEmpty(@Nullable Instant time) {
+        return time == null ? "" : ScriptReply.micros(time);
+    }
+
+    /// Returns the earliest watermark; null if there is none.
+    @Nullable Instant watermarks(String key, Object... report) {
+        var earliest = execute(Script.WATERMARKS, List.of(key), report);
+        return earliest.isEmpty() ? null : ScriptReply.instant(earliest.getFirst().toString());
+    }
+
+    private static List<Object> fields(@Nullable Wave wave) {
+        if (wave == null) {
+            return List.of("", "", "");
+        }
+        var kept =
+                wave.kept().stream().map(it -> ScriptReply.micros(it.until()) + ":" + it.units());
+        return List.of(
+                wave.perPerson(),
+                ScriptReply.micros(wave.opensAt()),
+                kept.collect(Collectors.joining(" ")));
+    }
+
+    public ScriptReply status(UUID poolId, UUID person, String lot) {
+        return run(Script.STATUS, poolId, person, lot);
+    }
+
+    public ScriptReply leave(UUID poolId, UUID person, String lot) {
+        return run(Script.LEAVE, poolId, person, writer, CHUNK, lot);
+    }
+
+    public void count(UUID poolId, String code) {
+        run(Script.COUNT, poolId, code);
+    }
+
+    /// Tells Redis that PostgreSQL has stored these entries.
+    ///
+    /// @param refused the ids of the entries that PostgreSQL refused. Redis treats a refused
+    ///   admission as not stored until it has ended there, too, so it is never confirmed to a
+    ///   repeated request.
+    public void stored(UUID poolId, List<Entry> entries, Set<String> refused) {
+        List<Object> arguments = new ArrayList<>();
+        for (var entry : entries) {
+            switch (entry) {
+                case Entry.Changed changed ->
+                        arguments.addAll(
+                                List.of(
+                                        changed.units() > 0 && refused.contains(changed.id())
+                                                ? ""
+                                                : changed.admission().person(),
+                                        changed.admission().ticket(),
+                                        changed.units(),
+                                        changed.id()));
+                case Entry.Closing _, Entry.OfLot _ ->
+                        arguments.addAll(List.of("", 0, 0, entry.id()));
+            }
+        }
+        run(Script.STORED, poolId, arguments.toArray());
+    }
+
+    /// Tells Redis that an admission has ended or given units back in PostgreSQL.
+    public ScriptReply end(UnsyncedEnd end) {
+        return run(
+                Script.END,
+                end.poolId(),
+                end.person(),
+                end.ticket(),
+                end.quantity(),
+                end.givenBack(),
+                switch (end.state()) {
+                    case ADMITTED -> "HELD";
+                    case SOLD -> "SOLD";
+                    case RELEASED, REFUSED -> "RELEASED";
+                    case WAITING, LEFT -> throw new IllegalArgumentException(end + " has no units");
+                },
+                end.state() == AdmissionState.REFUSED ? "refused" : end.code(),
+                end.epoch(),
+                writer,
+                CHUNK);
+    }
+
+    /// Sets the state, the quantity and the end of the pool.
+    public ScriptReply update(PoolRow pool) {
+        return run(
+                Script.UPDATE,
+                pool.poolId(),
+                pool.epoch(),
+                pool.redisState(),
+                pool.quantity(),
+                microsOrEmpty(pool.closesAt()),
+                writer,
+                CHUNK);
+    }
+
+    /// Admits people from the queue while there are free units.
+    public List<Entry> serveQueue(UUID poolId) {
+        return run(Script.SERVE, poolId, writer, CHUNK).entries();
+    }
+
+    /// The first people in the queue; empty if nothing has changed, or if another instance has just
+    /// read them.
+    public List<QueuePosition> queueHead(UUID poolId) {
+        var reply = run(Script.HEAD, poolId, POSITIONS_MAX, POSITIONS_INTERVAL.toMillis());
+        List<QueuePosition> head = new ArrayList<>();
+        for (int i = 0; i < reply.items().size(); i += 2) {
+            var person = UUID.fromString(reply.text(i));
+            head.add(new QueuePosition(poolId, person, reply.number(i + 1), head.size() + 1L));
+        }
+        return head;
+    }
+
+    /// Takes over entries that another instance has not stored in time.
+    public List<Entry> takeOver(UUID poolId) {
+        return run(Script.TAKEOVER, poolId, writer, takeoverDelay.toMillis(), CHUNK).entries();
+    }
+
+    public RedisPool read(UUID poolId) {
+        return RedisPool.of(run(Script.READ, poolId));
+    }
+
+    /// Reads many pools at once. Lettuce sends the commands of all threads over one connection
+    /// without waiting for replies. Pools that could not be read are missing in the result.
+    public Map<UUID, RedisPool> readAll(Collection<UUID> poolIds) {
+        Map<UUID, RedisPool> pools = new ConcurrentHashMap<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var poolId : poolIds) {
+                threads.execute(() -> {
+                    try {
+                        pools.put(poolId, read(poolId));
+                    } catch (DataAccessException e) {
+                        log.atDebug()
+                                .addKeyValue("pool", poolId)
+                                .setCause(e)
+                                .log("pool not read from Redis");
+                    }
+                });
+            }
+        }
+        return pools;
+    }
+
+    /// Returns the highest ticket and number that Redis has given; 0 if it does not have the pool.
+    public LastGiven given(UUID poolId) {
+        var values =
+                redis.<String, String>opsForHash()
+                        .multiGet(
+                                PoolKeys.of(poolId.toString(), "pool"),
+                                List.of("tickets", "numbers"));
+        return new LastGiven(
+                Long.parseLong(Objects.requireNonNullElse(values.get(0), "0")),
+                Long.parseLong(Objects.requireNonNullElse(values.get(1), "0")));
+    }
+
+    /// Reads the admissions that PostgreSQL has reported as stored, in chunks. Some come twice.
+    public void readConfirmed(UUID poolId, Consumer<List<Admission>> chunks) {
+        for (var hash : List.of("people", "answers")) {
+            var cursor = "0";
+            do {
+                var reply = run(Script.CONFIRMED, poolId, hash, cursor, CHUNK);
+                cursor = reply.text(0);
+                chunks.accept(
+                        reply.replies(1).stream()
+                                .map(it -> it.admission(1, UUID.fromString(it.text(0))))
+                                .toList());
+            } while (!cursor.equals("0"));
+        }
+    }
+
+    public List<Lot> undrawnLots(UUID poolId) {
+        return redis
+                .<String, String>opsForHash()
+                .values(PoolKeys.of(poolId.toString(), "lot-arrivals"))
+                .stream()
+                .map(arrival -> Lot.of(poolId, Lot.State.UNDRAWN, arrival))
+                .toList();
+    }
+
+    /// Deletes what Redis knows of the pool. [#restore], [#restoreLots] and [#finish] have to
+    /// follow.
+    public void rebuild(PoolRow pool, long lastTicket, long lastNumber, Instant lastArrival) {
+        run(
+                Script.REBUILD,
+                pool.poolId(),
+                "epoch",
+                pool.epoch(),
+                "quantity",
+                pool.quantity(),
+                "free",
+                pool.quantity(),
+                "withdrawn",
+                0,
+                "perPerson",
+                pool.perPerson(),
+                "line",
+                pool.hasQueue() ? 1 : 0,
+                "rate",
+                pool.rate(),
+                "tickets",
+                lastTicket,
+                "numbers",
+                lastNumber,
+                "lastArrival",
+                ScriptReply.micros(lastArrival),
+                "opens",
+                ScriptReply.micros(pool.opensAt()),
+                "closes",
+                microsOrEmpty(pool.closesAt()));
+    }
+
+    public void restore(UUID poolId, List<AdmissionRow> rows) {
+        run(Script.RESTORE, poolId, rows.stream().flatMap(PoolScripts::fields).toArray());
+    }
+
+    public void restoreLots(UUID poolId, List<Lot> lots) {
+        run(
+                Script.RESTORE_LOTS,
+                poolId,
+                lots.stream()
+                        .flatMap(lot -> Stream.of(lot.state().name(), lot.arrival()))
+                        .toArray());
+    }
+
+    public ScriptReply finish(PoolRow pool) {
+        return run(Script.FINISH, pool.poolId(), pool.epoch(), pool.redisState(), writer, CHUNK);
+    }
+
+    public Counts counts(UUID poolId) {
+        return Counts.of(run(Script.COUNTS, poolId));
+    }
+
+    public void deleteCounts(UUID poolId, List<SecondCount> counts) {
+        redis.opsForHash()
+                .delete(
+                        PoolKeys.of(poolId.toString(), "seconds"),
+                        counts.stream().map(SecondCount::name).toArray());
+    }
+
+    public void delete(UUID poolId) {
+        redis.delete(PoolKeys.of(poolId.toString()));
+    }
+
+    public void expire(UUID poolId, Duration after) {
+        PoolKeys.of(poolId.toString()).forEach(key -> redis.expire(key, after));
+    }
+
+    private static Stream<Object> fields(AdmissionRow row) {
+        var admission = row.admission();
+        var state =
+                switch (row.state()) {
+                    case WAITING -> "W";
+                    case ADMITTED -> "H";
+                    case SOLD -> "S";
+                    case LEFT, RELEASED, REFUSED ->
+                            throw new IllegalArgumentException(row.state() + " is not restored");
+                };
+        return Stream.of(
+                admission.person(),
+                state,
+                admission.ticket(),
+                admission.number() == null ? 0 : admission.number(),
+                admission.quantity(),
+                ScriptReply.micros(admission.arrivedAt()),
+                admission.admittedAt() == null ? 0 : ScriptReply.micros(admission.admittedAt()),
+                admission.reference(),
+                Objects.requireNonNullElse(admission.request(), ""),
+                admission.upTo(),
+                row.givenBack());
+    }
+
+    private ScriptReply run(Script script, UUID poolId, Object... arguments) {
+        return new ScriptReply(poolId, execute(script, PoolKeys.of(poolId.toString()), arguments));
+    }
+
+    private List<?> execute(Script script, List<String> keys, Object... arguments) {
+        var texts = Arrays.stream(arguments).map(Object::toString).toArray();
+        try {
+            return Objects.requireNonNull((List<?>) redis.execute(script.lua, keys, texts));
+        } catch (RedisSystemException e) {
+            throw isScriptError(e)
+                    ? e
+                    : new RedisConnectionFailureException("Redis does not answer", e);
+        }
+    }
+
+    private static boolean isScriptError(RedisSystemException e) {
+        return e.getCause() instanceof RedisCommandExecutionException
+                && !(e.getCause() instanceof RedisLoadingException);
+    }
+
+    private static String source(String name) {
+        try {
+            return new ClassPathResource("lua/" + name + ".lua", PoolScripts.class)
+                    .getContentAsString(StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The files in `lua`, except for `pool.lua`, which precedes each of them.
+    private enum Script {
+        CONFIRMED,
+        COUNT,
+        COUNTS,
+        END,
+        ENTER,
+        FINISH,
+        HEAD,
+        LEAVE,
+        READ,
+        REBUILD,
+        RESTORE,
+        RESTORE_LOTS,
+        SERVE,
+        STATUS,
+        STORED,
+        TAKEOVER,
+        UPDATE,
+        WATERMARKS;
+
+        @SuppressWarnings("ImmutableEnumChecker") // never changed
+        private final RedisScript<?> lua =
+                RedisScript.of(
+                        source("pool") + source(name().toLowerCase(Locale.ROOT)), List.class);
+    }
+
+    /// @param ofDraw the entries of a draw that was due
+    /// @param replies one for each arrival
+    public record Entered(List<Entry> ofDraw, List<ScriptReply> replies) {
+
+        /// All entries that the script has made.
+        public List<Entry> entries() {
+            List<Entry> entries = new ArrayList<>(ofDraw);
+            for (var reply : replies) {
+                if (reply.hasEntry(1)) {
+                    entries.add(reply.entry(1));
+                }
+            }
+            return entries;
+        }
+    }
+
+    /// The counters of the last seconds.
+    ///
+    /// @param now the current second of the clock of Redis
+    public record Counts(Instant now, List<SecondCount> counts) {
+
+        private static Counts of(ScriptReply reply) {
+            var pairs = (List<?>) reply.items().get(1);
+            List<SecondCount> counts = new ArrayList<>();
+            for (int i = 0; i < pairs.size(); i += 2) {
+                long count = Long.parseLong(pairs.get(i + 1).toString());
+                counts.add(SecondCount.of(pairs.get(i).toString(), count));
+            }
+            return new Counts(Instant.ofEpochSecond(reply.number(0)), counts);
+        }
+    }
+}

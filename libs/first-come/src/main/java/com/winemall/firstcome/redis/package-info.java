@@ -1,0 +1,5 @@
+/// Runs the Lua scripts, which make the decisions.
+@NullMarked
+package com.winemall.firstcome.redis;
+
+import org.jspecify.annotations.NullMarked;

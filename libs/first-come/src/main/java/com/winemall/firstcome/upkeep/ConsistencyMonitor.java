@@ -1,0 +1,122 @@
+package com.winemall.firstcome.upkeep;
+
+import com.winemall.firstcome.pool.FirstComeSettings;
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.redis.RedisPool;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/// Compares the unit counts of Redis and PostgreSQL. They may differ for a while, until the entries
+/// of a crashed instance are taken over. If a pool differs for longer than that, it is compared
+/// once more while its row is locked, and paused if it still differs.
+///
+/// Usually Redis is compared with the row in `pool`, which needs no query. A full audit also counts
+/// the rows in `place`; a coupon campaign may have a million.
+public class ConsistencyMonitor {
+
+    private static final Logger log = LoggerFactory.getLogger(ConsistencyMonitor.class);
+
+    public static final Duration FULL_AUDIT_INTERVAL = Duration.ofMinutes(1);
+
+    private final PoolAudits audits;
+    private final Pools pools;
+    private final Clock clock;
+    private final FirstComeSettings settings;
+
+    /// Since when each pool has differed.
+    private final Map<UUID, Instant> drifted = new HashMap<>();
+
+    private final AtomicLong drift = new AtomicLong();
+
+    private Instant lastAudit = Instant.EPOCH;
+    private Instant lastFullAudit = Instant.EPOCH;
+
+    public ConsistencyMonitor(
+            PoolAudits audits,
+            Pools pools,
+            Clock clock,
+            FirstComeSettings settings,
+            MeterRegistry meters) {
+        this.audits = audits;
+        this.pools = pools;
+        this.clock = clock;
+        this.settings = settings;
+        Gauge.builder("winemall.pool.drift", drift, AtomicLong::get)
+                .description("units by which Redis and PostgreSQL differ")
+                .register(meters);
+    }
+
+    /// Does nothing until the interval has passed.
+    ///
+    /// @param inRedis read after `rows`; pools that could not be read are missing
+    /// @param unsynced the pools with ended admissions that are not applied in Redis yet
+    public void compare(List<PoolRow> rows, Map<UUID, RedisPool> inRedis, Set<UUID> unsynced) {
+        var now = clock.instant();
+        if (now.isBefore(lastAudit.plus(settings.auditInterval()))) {
+            return;
+        }
+        lastAudit = now;
+        boolean full = !now.isBefore(lastFullAudit.plus(FULL_AUDIT_INTERVAL));
+        if (full) {
+            lastFullAudit = now;
+        }
+        long differing = 0;
+        for (var pool : rows) {
+            var id = pool.poolId();
+            var redisPool = inRedis.get(id);
+            if (full || drifted.containsKey(id)) {
+                differing += check(pool, () -> audits.audit(id).map(PoolAudit::drift).orElse(0L));
+            } else if (redisPool == null
+                    || unsynced.contains(id)
+                    || PoolAudits.driftFromRow(pool, 0, redisPool) > 0) {
+                // Such a difference usually comes from changes in progress, because Redis and
+                // PostgreSQL were not read at the same time. So both are read again.
+                differing += check(pool, () -> audits.driftFromRow(id));
+            }
+        }
+        drift.set(differing);
+    }
+
+    /// @return the drift in units
+    private long check(PoolRow pool, LongSupplier comparison) {
+        var id = pool.poolId();
+        try {
+            long units = comparison.getAsLong();
+            var since = drifted.getOrDefault(id, lastAudit);
+            boolean isLasting = !lastAudit.isBefore(since.plus(settings.driftAllowed()));
+            if (units > 0 && isLasting) {
+                units = audits.driftWhileLocked(id);
+            }
+            if (units == 0) {
+                drifted.remove(id);
+                return 0;
+            }
+            drifted.put(id, since);
+            if (isLasting && pool.state() == PoolState.OPEN) {
+                log.atError()
+                        .addKeyValue("pool", id)
+                        .addKeyValue("drift", units)
+                        .log("Redis and PostgreSQL differ; pool paused");
+                pools.pause(id, PoolAudits.DRIFT);
+            }
+            return units;
+        } catch (DataAccessException e) {
+            log.atWarn().addKeyValue("pool", id).setCause(e).log("pool not audited");
+            return 0;
+        }
+    }
+}

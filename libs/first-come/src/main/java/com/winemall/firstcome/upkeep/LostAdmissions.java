@@ -1,0 +1,125 @@
+package com.winemall.firstcome.upkeep;
+
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionRow;
+import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.PoolOwner;
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.redis.PoolScripts;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Recovers the admissions that PostgreSQL has confirmed and then lost, from their copies in Redis.
+/// That has to happen before a rebuild deletes the copies.
+///
+/// A person who waited gets the same place in the queue. A person who was admitted is admitted
+/// again if the [PoolOwner] allows it, and is otherwise told. The admission is stored in either
+/// case, so that the `AdmissionLog` agrees with its receipt.
+public class LostAdmissions {
+
+    private static final String LOST = "LOST";
+    private static final Logger log = LoggerFactory.getLogger(LostAdmissions.class);
+
+    private final JdbcPools pools;
+    private final JdbcAdmissions admissions;
+    private final PoolScripts scripts;
+    private final PoolOwner owner;
+    private final Clock clock;
+
+    LostAdmissions(
+            JdbcPools pools,
+            JdbcAdmissions admissions,
+            PoolScripts scripts,
+            PoolOwner owner,
+            Clock clock) {
+        this.pools = pools;
+        this.admissions = admissions;
+        this.scripts = scripts;
+        this.owner = owner;
+        this.clock = clock;
+    }
+
+    /// Returns what Redis has as stored and PostgreSQL lacks, in the order of the tickets. It reads
+    /// the people of the pool only if Redis has given more tickets or numbers than there are rows.
+    List<Admission> find(PoolRow pool) {
+        var given = scripts.given(pool.poolId());
+        var rows = admissions.counts(pool.poolId());
+        if (given.ticket() <= rows.ticket() && given.number() <= rows.number()) {
+            return List.of();
+        }
+        Map<Long, Admission> lost = new HashMap<>();
+        scripts.readConfirmed(
+                pool.poolId(),
+                chunk -> {
+                    Map<Long, Admission> stored = new HashMap<>();
+                    admissions
+                            .related(chunk)
+                            .forEach(it -> stored.put(it.admission().ticket(), it.admission()));
+                    for (var confirmed : chunk) {
+                        var row = stored.get(confirmed.ticket());
+                        if (row == null || (row.number() == null && confirmed.number() != null)) {
+                            lost.putIfAbsent(confirmed.ticket(), confirmed);
+                        }
+                    }
+                });
+        return lost.values().stream().sorted(Comparator.comparingLong(Admission::ticket)).toList();
+    }
+
+    /// Stores the lost admissions. Call it while the pool's row is locked.
+    ///
+    /// @return whether there were any
+    boolean recover(PoolRow pool) {
+        var lost = find(pool);
+        long free = pool.quantity() - pool.taken();
+        List<Admission> toTell = new ArrayList<>();
+        for (var admission : lost) {
+            boolean isInAgain =
+                    admissions
+                            .ofPerson(pool.poolId(), admission.person())
+                            .filter(it ->
+                                    it.state() != AdmissionState.SOLD
+                                            && it.admission().ticket() != admission.ticket())
+                            .isPresent();
+            if (admission.number() == null) {
+                save(admission, isInAgain ? AdmissionState.LEFT : AdmissionState.WAITING);
+            } else if (owner.admitsAgainAfterLoss()
+                    && !isInAgain
+                    && admission.quantity() <= free
+                    && owner.admitted(List.of(admission)).isEmpty()) {
+                save(admission, AdmissionState.ADMITTED);
+                pools.take(pool.poolId(), admission.quantity());
+                free -= admission.quantity();
+            } else {
+                save(admission, AdmissionState.REFUSED);
+                toTell.add(admission);
+            }
+        }
+        if (!toTell.isEmpty()) {
+            owner.lost(toTell);
+        }
+        if (!lost.isEmpty()) {
+            log.atError()
+                    .addKeyValue("pool", pool.poolId())
+                    .addKeyValue("lost", lost.size())
+                    .addKeyValue("notAdmittedAgain", toTell.size())
+                    .log("admissions that the database had lost recovered from Redis");
+        }
+        return !lost.isEmpty();
+    }
+
+    private void save(Admission admission, AdmissionState state) {
+        admissions.save(
+                List.of(
+                        new AdmissionRow(
+                                admission, state, state == AdmissionState.REFUSED ? LOST : null)),
+                clock.instant());
+    }
+}

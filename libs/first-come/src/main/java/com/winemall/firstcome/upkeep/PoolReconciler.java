@@ -1,0 +1,288 @@
+package com.winemall.firstcome.upkeep;
+
+import com.winemall.firstcome.admission.EntryWriter;
+import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.LastGiven;
+import com.winemall.firstcome.pool.PoolOwner;
+import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.UnsyncedEnd;
+import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.Lots;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.redis.Watermarks;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Brings Redis to the state of PostgreSQL, and stores in PostgreSQL what Redis has decided.
+/// Several instances may reconcile the same pool at the same time.
+public class PoolReconciler {
+
+    private static final Logger log = LoggerFactory.getLogger(PoolReconciler.class);
+
+    /// After this time, the instance that rebuilds a pool has probably crashed.
+    private static final Duration REBUILD_TIMEOUT = Duration.ofSeconds(15);
+
+    /// How long Redis keeps a settled pool.
+    private static final Duration RETENTION = Duration.ofDays(7);
+
+    private final Lots lots;
+    private final Watermarks watermarks;
+    private final JdbcPools pools;
+    private final JdbcAdmissions admissions;
+    private final PoolScripts scripts;
+    private final EntryWriter writer;
+    private final LostAdmissions lostAdmissions;
+    private final Statistics statistics;
+    private final PoolOwner owner;
+    private final Clock clock;
+    private final TransactionOperations transaction;
+
+    PoolReconciler(
+            Lots lots,
+            Watermarks watermarks,
+            JdbcPools pools,
+            JdbcAdmissions admissions,
+            PoolScripts scripts,
+            EntryWriter writer,
+            LostAdmissions lostAdmissions,
+            Statistics statistics,
+            PoolOwner owner,
+            Clock clock,
+            TransactionOperations transaction) {
+        this.lots = lots;
+        this.watermarks = watermarks;
+        this.pools = pools;
+        this.admissions = admissions;
+        this.scripts = scripts;
+        this.writer = writer;
+        this.lostAdmissions = lostAdmissions;
+        this.statistics = statistics;
+        this.owner = owner;
+        this.clock = clock;
+        this.transaction = transaction;
+    }
+
+    void reconcile(UUID poolId) {
+        pools.find(poolId).ifPresent(pool -> reconcile(pool, scripts.read(poolId), true));
+    }
+
+    /// Does nothing if the two agree and nothing is pending.
+    ///
+    /// @param pool read before `inRedis`
+    /// @param unsynced whether the pool has ended admissions that are not applied in Redis yet
+    void reconcile(PoolRow pool, RedisPool inRedis, boolean unsynced) {
+        if (pool.state() != PoolState.SETTLED) {
+            boolean lost = isLost(inRedis, pool);
+            if (lost) {
+                rebuild(pool.poolId(), false);
+            }
+            if (lost || !agree(inRedis, pool)) {
+                update(pool.poolId());
+            }
+            if (inRedis.entries() > 0) {
+                writer.write(scripts.takeOver(pool.poolId()));
+            }
+            if (inRedis.isDrawDue()) {
+                draw(pool.poolId());
+            }
+            if (isQueueUnserved(inRedis)) {
+                writeAndServe(pool.poolId(), scripts.serveQueue(pool.poolId()));
+            }
+        }
+        if (unsynced) {
+            syncEnds(pool);
+        }
+        if (inRedis.queueMoved()) {
+            publishPositions(pool.poolId());
+        }
+        if (unsynced || inRedis.counts() > 0) {
+            statistics.save(pool.poolId());
+        }
+        switch (pool.state()) {
+            case OPEN, PAUSED -> {}
+            case CLOSED -> settle(pool.poolId());
+            case SETTLED -> scripts.expire(pool.poolId(), RETENTION);
+        }
+    }
+
+    /// Draws a lottery to its end, also if its people do not ask for their results.
+    private void draw(UUID poolId) {
+        List<Entry> entries;
+        do {
+            entries = scripts.draw(poolId, watermarks.earliest());
+            writer.write(entries);
+        } while (entries.size() >= PoolScripts.CHUNK);
+    }
+
+    /// An instance serves a long queue in several steps, and may have crashed in between.
+    private static boolean isQueueUnserved(RedisPool inRedis) {
+        return inRedis.state().equals("OPEN") && inRedis.free() > 0 && inRedis.waiting() > 0;
+    }
+
+    private static boolean agree(RedisPool inRedis, PoolRow pool) {
+        return inRedis.state().equals(pool.redisState())
+                && inRedis.quantity() == pool.quantity()
+                && (pool.isOver()
+                        || inRedis.closes().equals(PoolScripts.microsOrEmpty(pool.closesAt())));
+    }
+
+    private static boolean isLost(RedisPool inRedis, PoolRow pool) {
+        // After a restart of Redis, a rebuild that was in progress has to start again.
+        if (inRedis.state().equals("REBUILDING") && inRedis.sameRun()) {
+            return inRedis.rebuilding().compareTo(REBUILD_TIMEOUT) > 0;
+        }
+        return !inRedis.exists() || !inRedis.sameRun() || inRedis.epoch() != pool.epoch();
+    }
+
+    /// @param isForced whether to rebuild a pool that Redis has not lost, because PostgreSQL has
+    ///   gone back in time
+    public void rebuild(UUID poolId, boolean isForced) {
+        Optional<PoolRow> rebuilt =
+                Objects.requireNonNull(transaction.execute(_ -> rebuildLocked(poolId, isForced)));
+        rebuilt.ifPresent(pool -> {
+            writeAndServe(poolId, scripts.finish(pool).entries(1));
+            log.atInfo()
+                    .addKeyValue("pool", poolId)
+                    .addKeyValue("epoch", pool.epoch())
+                    .log("pool rebuilt in Redis");
+        });
+    }
+
+    /// Locks the pool's row, so that no other instance stores an admission that the rebuilt pool
+    /// would miss. After the commit, entries of the earlier epoch are refused.
+    private Optional<PoolRow> rebuildLocked(UUID poolId, boolean isForced) {
+        var locked = pools.lock(List.of(poolId)).get(poolId);
+        if (locked == null || !(isForced || isLost(scripts.read(poolId), locked))) {
+            return Optional.empty();
+        }
+        // An admission that has ended since it was lost has left nothing but its number.
+        boolean skipsGiven = lostAdmissions.recover(locked) || isForced;
+        var given = skipsGiven ? scripts.given(poolId) : new LastGiven(0, 0);
+        // A database that went back in time lacks lots that it has confirmed.
+        lots.addMissing(scripts.undrawnLots(poolId));
+        pools.setEpoch(poolId, locked.epoch() + 1);
+        pools.countUnsynced(poolId);
+        admissions.allSynced(poolId);
+        statistics.recountAdmitted(poolId);
+        var pool = pools.find(poolId).orElseThrow();
+        var last = admissions.last(poolId);
+        scripts.rebuild(
+                pool,
+                Math.max(last.ticket(), given.ticket()),
+                Math.max(last.number(), given.number()),
+                admissions.lastArrival(poolId));
+        var chunk = admissions.current(poolId, 0, PoolScripts.CHUNK);
+        while (!chunk.isEmpty()) {
+            scripts.restore(poolId, chunk);
+            long lastTicket = chunk.getLast().admission().ticket();
+            chunk = admissions.current(poolId, lastTicket, PoolScripts.CHUNK);
+        }
+        for (var next = lots.current(poolId, null);
+                !next.isEmpty();
+                next = lots.current(poolId, next.getLast())) {
+            scripts.restoreLots(poolId, next);
+        }
+        return Optional.of(pool);
+    }
+
+    private void update(UUID poolId) {
+        var pool = pools.find(poolId).orElseThrow();
+        var inRedis = scripts.read(poolId);
+        if (inRedis.epoch() == pool.epoch() && !agree(inRedis, pool)) {
+            var reply = scripts.update(pool);
+            if (reply.text(0).equals("DONE")) {
+                writeAndServe(poolId, reply.entries(1));
+            }
+        }
+    }
+
+    /// Applies ended admissions in Redis, which may admit people from the queue.
+    private void syncEnds(PoolRow pool) {
+        var ends = admissions.unsynced(pool.poolId(), PoolScripts.CHUNK);
+        while (!ends.isEmpty() && syncEnds(pool, ends)) {
+            ends = admissions.unsynced(pool.poolId(), PoolScripts.CHUNK);
+        }
+    }
+
+    /// @return whether all were applied
+    private boolean syncEnds(PoolRow pool, List<UnsyncedEnd> ends) {
+        List<UnsyncedEnd> synced = new ArrayList<>();
+        List<Entry> served = new ArrayList<>();
+        for (var end : ends) {
+            var reply = scripts.end(end);
+            if (reply.text(0).equals("DONE")) {
+                synced.add(end);
+                served.addAll(reply.entries(1));
+            }
+        }
+        admissions.synced(synced);
+        writeAndServe(pool.poolId(), served);
+        if (synced.size() < ends.size() && pool.state() == PoolState.SETTLED) {
+            // Redis has deleted the settled pool.
+            transaction.executeWithoutResult(_ -> {
+                pools.countUnsynced(pool.poolId());
+                admissions.allSynced(pool.poolId());
+            });
+        }
+        return synced.size() == ends.size();
+    }
+
+    private void publishPositions(UUID poolId) {
+        var at = clock.instant();
+        var head = scripts.queueHead(poolId);
+        if (!head.isEmpty()) {
+            transaction.executeWithoutResult(_ -> owner.moved(head, at));
+        }
+    }
+
+    private void settle(UUID poolId) {
+        var inRedis = scripts.read(poolId);
+        if (!inRedis.state().equals("CLOSED")
+                || inRedis.entries() > 0
+                || !admissions.unsynced(poolId, 1).isEmpty()) {
+            return;
+        }
+        statistics.save(poolId);
+        // The expiry is set before the commit. A settled pool is not reconciled again, so a crash
+        // right after the commit would leave its keys in Redis forever.
+        scripts.expire(poolId, RETENTION);
+        transaction.executeWithoutResult(_ -> {
+            owner.settling(poolId);
+            if (pools.changeState(poolId, List.of(PoolState.CLOSED), PoolState.SETTLED, null)) {
+                lostAdmissions.recover(pools.find(poolId).orElseThrow());
+
+                // The queue is ended only now, because until all entries were stored, one of them
+                // could still admit a waiting person.
+                var waiting = admissions.endWaiting(poolId, clock.instant());
+                if (!waiting.isEmpty()) {
+                    owner.unserved(waiting);
+                }
+                var pool = pools.find(poolId).orElseThrow();
+                owner.settled(poolId, pool.quantity() - pool.taken());
+            }
+        });
+    }
+
+    /// Stores entries, and goes on serving the queue if a script has stopped at its limit.
+    private void writeAndServe(UUID poolId, List<Entry> entries) {
+        writer.write(entries);
+        int served = entries.size();
+        while (served >= PoolScripts.CHUNK) {
+            var more = scripts.serveQueue(poolId);
+            writer.write(more);
+            served = more.size();
+        }
+    }
+}

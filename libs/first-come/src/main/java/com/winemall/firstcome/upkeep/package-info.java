@@ -1,0 +1,6 @@
+/// Opens, changes and closes pools, and keeps Redis in step with PostgreSQL. Start reading at
+/// [Pools], and then at [ReconcilerWorker].
+@NullMarked
+package com.winemall.firstcome.upkeep;
+
+import org.jspecify.annotations.NullMarked;
