@@ -13,7 +13,7 @@ import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
-import com.winemall.notification.mail.ses.SesServer;
+import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
 import com.winemall.test.AddedColumns;

@@ -9,6 +9,8 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.winemall.test.ArchitectureRules;
+import org.junit.jupiter.api.Test;
+import org.springframework.modulith.core.ApplicationModules;
 
 @AnalyzeClasses(packages = "com.winemall.notification", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -16,8 +18,8 @@ class ArchitectureTest {
     @ArchTest static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
 
     @ArchTest
-    static final ArchRule adapters_of_mail_do_not_know_each_other =
-            slices().matching("com.winemall.notification.mail.(*)..")
+    static final ArchRule providers_do_not_know_each_other =
+            slices().matching("com.winemall.notification.provider.(*)..")
                     .should()
                     .notDependOnEachOther();
 
@@ -25,7 +27,7 @@ class ArchitectureTest {
     static final ArchRule only_mails_and_bounces_know_amazon =
             ArchRuleDefinition.noClasses()
                     .that()
-                    .resideOutsideOfPackages("..mail.ses..", "..bounce..")
+                    .resideOutsideOfPackages("..provider.ses..", "..bounce..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("software.amazon..");
@@ -34,8 +36,14 @@ class ArchitectureTest {
     static final ArchRule only_mails_and_pages_are_rendered_by_mustache =
             ArchRuleDefinition.noClasses()
                     .that()
-                    .resideOutsideOfPackages("..mail.template..", "..restock..")
+                    .resideOutsideOfPackages("..template..", "..restock..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("com.samskivert..");
+
+    /// A module uses only the modules that its `package-info` allows, and only their API.
+    @Test
+    void the_modules_keep_to_their_walls() {
+        ApplicationModules.of(NotificationApplication.class).verify();
+    }
 }

@@ -50,13 +50,13 @@ import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
+import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.customer.ConsentRenewals;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.ses.SesServer;
-import com.winemall.notification.mail.ses.SesServer.Answer;
+import com.winemall.notification.provider.ses.SesServer;
+import com.winemall.notification.provider.ses.SesServer.Answer;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.LinkTokens;
 import com.winemall.starter.secret.Secret;
@@ -664,7 +664,7 @@ class NotificationServiceIT {
                                 order.toString(),
                                 null,
                                 new Addressee.Customer(customer),
-                                new MailContent.ConsentRenewal(DUE))));
+                                new AccountMail.ConsentRenewal(DUE))));
 
         await().untilAsserted(() ->
                 assertThat(

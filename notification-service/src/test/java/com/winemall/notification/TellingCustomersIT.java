@@ -17,7 +17,7 @@ import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.lookup.Wine;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
-import com.winemall.notification.mail.ses.SesServer;
+import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.reminder.ReminderTimer;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;

@@ -2,8 +2,8 @@ package com.winemall.notification.announcement;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.mail.MailContent;
-import com.winemall.notification.mail.MailContent.Announcement.AnnouncedSale;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,7 +25,7 @@ class AnnouncedSales {
     }
 
     /// Records that mails with this content are leaving.
-    void follow(SaleId sale, MailContent.Announcement content) {
+    void follow(SaleId sale, NoticeMail.Announcement content) {
         jdbc.sql(
                         """
                         insert into announced_sale (id, content, checked)
@@ -50,7 +50,7 @@ class AnnouncedSales {
                 .query((row, _) ->
                         new Followed(
                                 JSON.readValue(
-                                        row.getString("content"), MailContent.Announcement.class),
+                                        row.getString("content"), NoticeMail.Announcement.class),
                                 row.getInt("moves"),
                                 row.getBoolean("checked")))
                 .optional();
@@ -102,7 +102,7 @@ class AnnouncedSales {
     /// @param content has the sale as it was last seen
     /// @param moves how often the times of the sale have changed
     /// @param checked false if mails may have left since they were last compared with the sale
-    record Followed(MailContent.Announcement content, int moves, boolean checked) {
+    record Followed(NoticeMail.Announcement content, int moves, boolean checked) {
 
         AnnouncedSale sale() {
             return Objects.requireNonNull(content.sale());

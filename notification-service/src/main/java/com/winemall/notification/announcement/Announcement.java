@@ -1,6 +1,6 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.MailQueries.Delivery;
 import java.time.Instant;
 import java.util.UUID;
@@ -84,7 +84,7 @@ record Announcement(
     /// @param content of the mails that are written so far
     /// @param writtenUntil the id of the last customer whose mail is written
     record Progress(
-            MailContent.@Nullable Announcement content,
+            NoticeMail.@Nullable Announcement content,
             @Nullable UUID writtenUntil,
             boolean allWritten,
             Delivery delivery) {

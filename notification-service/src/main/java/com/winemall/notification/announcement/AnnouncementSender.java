@@ -4,9 +4,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.announcement.Announcement.Progress;
 import com.winemall.notification.announcement.Announcement.Status;
 import com.winemall.notification.announcement.Announcement.StopReason;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.Mails;
 import com.winemall.starter.timer.LeasedCalls;
@@ -98,7 +98,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
                                                 : send(locked, content))));
     }
 
-    private Announcement send(Announcement announcement, MailContent.Announcement content) {
+    private Announcement send(Announcement announcement, NoticeMail.Announcement content) {
         var before = announcement.progress();
         var cause = announcement.id().cause();
         if (content.sale() != null) {

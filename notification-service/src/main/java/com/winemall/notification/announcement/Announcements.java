@@ -7,7 +7,7 @@ import static com.winemall.starter.jdbc.SqlTable.column;
 import com.winemall.notification.announcement.Announcement.Progress;
 import com.winemall.notification.announcement.Announcement.Status;
 import com.winemall.notification.announcement.Announcement.StopReason;
-import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.MailQueries.Delivery;
 import com.winemall.starter.jdbc.SqlTable;
 import com.winemall.starter.web.Paging;
@@ -153,7 +153,7 @@ class Announcements {
                 new Progress(
                         content == null
                                 ? null
-                                : JSON.readValue(content, MailContent.Announcement.class),
+                                : JSON.readValue(content, NoticeMail.Announcement.class),
                         row.getObject("written_until", UUID.class),
                         row.getBoolean("all_written"),
                         new Delivery(

@@ -2,11 +2,11 @@ package com.winemall.notification.announcement;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.lookup.Wine;
-import com.winemall.notification.mail.MailContent;
-import com.winemall.notification.mail.MailContent.Announcement.AnnouncedSale;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ class Contents {
     ///
     /// @return empty if the sale is over or was deleted, or if no wine is left
     /// @throws ProblemException if a service does not answer
-    Optional<MailContent.Announcement> of(Draft draft) {
+    Optional<NoticeMail.Announcement> of(Draft draft) {
         if (draft.eventId() != null) {
             return lookups.sale(new SaleId(draft.eventId()))
                     .filter(sale -> !sale.over())
@@ -52,7 +52,7 @@ class Contents {
     /// Like [#of], for a request of staff.
     ///
     /// @throws ProblemException `NOTHING_TO_ANNOUNCE`
-    MailContent.Announcement require(Draft draft) {
+    NoticeMail.Announcement require(Draft draft) {
         return of(draft)
                 .orElseThrow(() ->
                         new ProblemException(
@@ -71,9 +71,9 @@ class Contents {
                 sale.lotteryBefore(sale.firstOpening()));
     }
 
-    private static MailContent.Announcement content(
-            Draft draft, List<MailContent.ShownWine> wines, @Nullable AnnouncedSale sale) {
-        return new MailContent.Announcement(
+    private static NoticeMail.Announcement content(
+            Draft draft, List<NoticeMail.ShownWine> wines, @Nullable AnnouncedSale sale) {
+        return new NoticeMail.Announcement(
                 draft.subject().text(), draft.message().text(), wines, sale, false);
     }
 }

@@ -4,11 +4,12 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.AnnouncedSales.Followed;
 import com.winemall.notification.announcement.AnnouncedSales.Told;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.Mails;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
@@ -85,10 +86,10 @@ public class CorrectionTimer {
                                         it -> correct(before, it), () -> end(before))));
     }
 
-    private Optional<MailContent.Announcement> correction(Sale sale) {
+    private Optional<NoticeMail.Announcement> correction(Sale sale) {
         return lookups.wine(sale.productId())
                 .map(wine ->
-                        new MailContent.Announcement(
+                        new NoticeMail.Announcement(
                                 naming(wine.title(), MOVED_SUBJECT),
                                 MOVED,
                                 List.of(sale.shown(wine)),
@@ -96,7 +97,7 @@ public class CorrectionTimer {
                                 false));
     }
 
-    private void correct(Followed before, MailContent.Announcement correction) {
+    private void correct(Followed before, NoticeMail.Announcement correction) {
         var sale = Objects.requireNonNull(correction.sale());
         boolean moved = !sale.hasTimesOf(before.sale());
         if (moved) {
@@ -119,7 +120,7 @@ public class CorrectionTimer {
                 .isBefore(Objects.requireNonNullElse(sale.opensToAllAt(), sale.opensAt()))) {
             var wine = last.content().wines().getFirst().title();
             var calledOff =
-                    new MailContent.Announcement(
+                    new NoticeMail.Announcement(
                             naming(wine, CALLED_OFF_SUBJECT),
                             naming(wine, CALLED_OFF),
                             List.of(),

@@ -1,12 +1,12 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailLanguage;
-import com.winemall.notification.mail.MailTexts;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.template.MailTexts;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
@@ -182,7 +182,7 @@ class DraftController {
         contents.require(draft);
     }
 
-    private MailContent.Announcement content(UUID id) {
+    private NoticeMail.Announcement content(UUID id) {
         var announcement = found(id);
         return Objects.requireNonNullElseGet(
                 announcement.progress().content(), () -> contents.require(announcement.draft()));

@@ -1,6 +1,6 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailSettings;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -34,7 +34,7 @@ class Estimates {
         this.clock = clock;
     }
 
-    Estimate of(Announcement announcement, MailContent.Announcement content, Instant sendAt) {
+    Estimate of(Announcement announcement, NoticeMail.Announcement content, Instant sendAt) {
         var size = audience.size(announcement.draft().groupId());
         var duration = settings.timeToSend(size.recipients());
         var lastAt = later(sendAt, endOfEarlierMails(announcement.id(), sendAt)).plus(duration);

@@ -1,6 +1,8 @@
 /// Announcements: the merchant's advertising for a release, an allocation or some wines, sent to
 /// the customers who have agreed to it (ADR 67).
+@ApplicationModule(allowedDependencies = {"content", "lookup", "mail", "template"})
 @NullMarked
 package com.winemall.notification.announcement;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -2,9 +2,9 @@ package com.winemall.notification.bounce;
 
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
-import com.winemall.notification.mail.Bounces;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.sending.Bounces;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.timer.DueRows;
 import io.micrometer.core.instrument.Counter;

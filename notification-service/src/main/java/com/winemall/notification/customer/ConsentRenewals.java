@@ -4,9 +4,9 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.Mails;
 import java.time.Clock;
 import java.time.Instant;
@@ -90,7 +90,7 @@ public class ConsentRenewals {
                 due.id() + "/consent/" + due.consentRenewalAt(),
                 null,
                 new Addressee.Customer(new CustomerId(due.id())),
-                new MailContent.ConsentRenewal(due.advertisingConsentAt()));
+                new AccountMail.ConsentRenewal(due.advertisingConsentAt()));
     }
 
     record Due(UUID id, Instant advertisingConsentAt, Instant consentRenewalAt) {}

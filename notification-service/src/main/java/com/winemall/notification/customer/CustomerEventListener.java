@@ -6,9 +6,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
+import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.reminder.Reminders;
@@ -98,7 +98,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                                     id.toString(),
                                     null,
                                     new Addressee.Customer(id),
-                                    new MailContent.BecameVip(orderId)));
+                                    new AccountMail.BecameVip(orderId)));
 
             case UserEvent.CustomerRegistered it ->
                     confirmation(it.customerId(), it.membership(), it.at());
@@ -126,7 +126,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                         null,
                         new Addressee.Customer(id),
                         decision.agreed()
-                                ? new MailContent.ConsentGiven(decision.at())
-                                : new MailContent.ConsentWithdrawn(decision.at())));
+                                ? new AccountMail.ConsentGiven(decision.at())
+                                : new AccountMail.ConsentWithdrawn(decision.at())));
     }
 }

@@ -2,9 +2,10 @@ package com.winemall.notification.customer;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.user.UserEvent;
+import com.winemall.notification.content.AccountMail;
+import com.winemall.notification.content.MailContent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
@@ -47,28 +48,28 @@ class LinkListener extends MailListener<UserEvent.LinkRequest> {
                         mail(
                                 cause,
                                 address(it.email(), it.locale()),
-                                new MailContent.EmailConfirmation(it.token())),
+                                new AccountMail.EmailConfirmation(it.token())),
                         Optional.ofNullable(it.previousEmail())
                                 .map(previous -> address(previous, it.locale()))
                                 .stream()
                                 .flatMap(to ->
-                                        mail(cause, to, MailContent.EmailChange.to(it.email()))));
+                                        mail(cause, to, AccountMail.EmailChange.to(it.email()))));
             }
             case UserEvent.PasswordResetRequested it ->
                     mail(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new MailContent.PasswordReset(it.token()));
+                            new AccountMail.PasswordReset(it.token()));
             case UserEvent.AccountClaimRequested it ->
                     mail(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new MailContent.AccountClaim(it.token()));
+                            new AccountMail.AccountClaim(it.token()));
             case UserEvent.StaffInvited it ->
                     mail(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new MailContent.StaffInvitation(it.token()));
+                            new AccountMail.StaffInvitation(it.token()));
         };
     }
 

@@ -1,6 +1,8 @@
 /// Names, addresses, languages, groups and consents of customers, copied from user-service's
 /// events.
+@ApplicationModule(allowedDependencies = {"content", "mail", "reminder", "restock"})
 @NullMarked
 package com.winemall.notification.customer;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,8 +1,8 @@
 package com.winemall.notification.deadletters;
 
+import com.winemall.notification.content.StaffMail.DeadLetters;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent.DeadLetters;
 import com.winemall.notification.mail.Mails;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.instances.Instances;

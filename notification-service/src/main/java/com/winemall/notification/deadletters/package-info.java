@@ -1,5 +1,7 @@
 /// An hourly mail to operations while dead letters are waiting.
+@ApplicationModule(allowedDependencies = {"content", "mail"})
 @NullMarked
 package com.winemall.notification.deadletters;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -2,7 +2,7 @@ package com.winemall.notification.lookup;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,14 +70,14 @@ public record Sale(
     }
 
     /// Returns null if the release admits every account.
-    public MailContent.@Nullable AccountLimits limits() {
+    public NoticeMail.@Nullable AccountLimits limits() {
         return confirmedBefore == null && !boughtBefore
                 ? null
-                : new MailContent.AccountLimits(confirmedBefore, boughtBefore);
+                : new NoticeMail.AccountLimits(confirmedBefore, boughtBefore);
     }
 
     /// Returns the sale's wine as a mail shows it, at the price of the sale.
-    public MailContent.ShownWine shown(Wine wine) {
+    public NoticeMail.ShownWine shown(Wine wine) {
         return wine.shownAt(Objects.requireNonNullElse(price, wine.price()));
     }
 

@@ -2,8 +2,8 @@ package com.winemall.notification.lookup;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
-import com.winemall.notification.mail.Amount;
-import com.winemall.notification.mail.MailContent;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.NoticeMail;
 
 /// A wine, as product-service describes it.
 ///
@@ -12,8 +12,8 @@ import com.winemall.notification.mail.MailContent;
 /// @param forSale whether it can be ordered outside a sale
 public record Wine(ProductId id, LocalizedText title, long price, int packSize, boolean forSale) {
 
-    public MailContent.ShownWine shownAt(long unitPrice) {
-        return new MailContent.ShownWine(
+    public NoticeMail.ShownWine shownAt(long unitPrice) {
+        return new NoticeMail.ShownWine(
                 id, title, new Amount(unitPrice), packSize > 1 ? packSize : null);
     }
 }

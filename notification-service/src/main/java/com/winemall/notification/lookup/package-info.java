@@ -1,6 +1,8 @@
 /// Reads sales and wines from the services that own them, at the moment when a reminder or an
 /// announcement is written (ADR 67).
+@ApplicationModule(allowedDependencies = {"content"})
 @NullMarked
 package com.winemall.notification.lookup;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

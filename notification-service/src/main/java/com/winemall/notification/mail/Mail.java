@@ -1,6 +1,8 @@
 package com.winemall.notification.mail;
 
 import com.winemall.contracts.QuietHours;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,5 +1,6 @@
 package com.winemall.notification.mail;
 
+import com.winemall.notification.content.MailKind;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

@@ -2,11 +2,12 @@ package com.winemall.notification.mail;
 
 import static java.util.stream.Collectors.joining;
 
+import com.winemall.notification.content.MailKind;
 import java.util.stream.Stream;
 
 /// The order in which due mails are sent. A mail gets the last priority that applies to it when it
 /// is written.
-enum MailPriority {
+public enum MailPriority {
     ORDINARY(0),
     RELEASE_REMINDER(1),
     /// The customer's address is not known to be confirmed. Such accounts cost nothing to make.
@@ -15,16 +16,23 @@ enum MailPriority {
     /// The customer has had [#SHARE_PER_HOUR] mails within the last hour.
     BEYOND_SHARE(4);
 
-    static final int SHARE_PER_HOUR = 30;
+    public static final int SHARE_PER_HOUR = 30;
 
     /// Queries list the ranks, so that the index scan skips the mails of each that are not due yet.
-    static final String RANKS =
+    public static final String RANKS =
             Stream.of(values()).map(it -> Integer.toString(it.rank)).collect(joining(", "));
 
     /// The value of the column `priority`.
-    final int rank;
+    public final int rank;
 
     MailPriority(int rank) {
         this.rank = rank;
+    }
+
+    static MailPriority of(MailKind kind) {
+        if (kind == MailKind.ANNOUNCEMENT) {
+            return ANNOUNCEMENT;
+        }
+        return kind == MailKind.RELEASE_REMINDER ? RELEASE_REMINDER : ORDINARY;
     }
 }

@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.notification.content.MailKind;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Reused;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public class MailQueries {
     }
 
     /// The newest first.
-    List<MailSummary> list(Filter filter, Paging paging) {
+    public List<MailSummary> list(Filter filter, Paging paging) {
         return filtered(
                         SELECT
                                 + where(filter)
@@ -58,7 +59,7 @@ public class MailQueries {
                 .list();
     }
 
-    long count(Filter filter) {
+    public long count(Filter filter) {
         return filter.isAll() ? total.get(() -> countNow(filter)) : countNow(filter);
     }
 
@@ -68,7 +69,7 @@ public class MailQueries {
                 .single();
     }
 
-    Optional<MailSummary> find(MailId id) {
+    public Optional<MailSummary> find(MailId id) {
         return jdbc.sql(SELECT + "where m.id = :id")
                 .param("id", id.value())
                 .query(MailSummary.class)
@@ -77,7 +78,7 @@ public class MailQueries {
 
     /// Returns the stored content of a mail. Returns empty if there is no such mail, or if only a
     /// newer version of this service knows its kind.
-    Optional<StoredContent> content(MailId id) {
+    public Optional<StoredContent> content(MailId id) {
         return jdbc.sql(
                         """
                         select m.kind, m.facts as json, c.name, coalesce(m.language, c.locale) as language
@@ -86,12 +87,12 @@ public class MailQueries {
                         where m.id = :id and m.kind = any(:kinds::text[])
                         """)
                 .param("id", id.value())
-                .param("kinds", MailKind.NAMES)
+                .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .query(StoredContent.class)
                 .optional();
     }
 
-    boolean isSuppressed(MailId id) {
+    public boolean isSuppressed(MailId id) {
         return jdbc.sql(
                         """
                         select exists (select 1
@@ -111,7 +112,7 @@ public class MailQueries {
     /// index scan from reading all future reminders. It excludes no retries, because those are due
     /// within minutes. It uses `now()` because `clock_timestamp()` is volatile and cannot use an
     /// index.
-    Map<MailKind, Waiting> waiting() {
+    public Map<MailKind, Waiting> waiting() {
         Map<MailKind, Waiting> waiting = new EnumMap<>(MailKind.class);
         jdbc.sql(
                         """
@@ -128,7 +129,7 @@ public class MailQueries {
                         """
                                 .formatted(MailPriority.RANKS))
                 .param("beyondShare", MailPriority.BEYOND_SHARE.rank)
-                .param("kinds", MailKind.NAMES)
+                .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .query(row -> {
                     waiting.put(
                             MailKind.valueOf(row.getString("kind")),
@@ -252,7 +253,7 @@ public class MailQueries {
     /// @param kind text, because a newer version of this service may have written other kinds
     /// @param recipient the address; absent if it is unknown or the customer has left
     /// @param language absent until the first attempt, as is the subject
-    record MailSummary(
+    public record MailSummary(
             MailId id,
             String kind,
             @Nullable String recipient,
@@ -268,24 +269,24 @@ public class MailQueries {
     /// @param json of a [MailContent]
     /// @param name of the recipient; absent for staff
     /// @param language absent for mails to staff that were not tried yet
-    record StoredContent(
+    public record StoredContent(
             MailKind kind, String json, @Nullable String name, @Nullable String language) {}
 
     /// @param oldestAge time since the oldest mail was due for the first time. Mails beyond a
     ///   customer's share are left out, so that one customer cannot raise an alert
-    record Waiting(long mails, Duration oldestAge) {}
+    public record Waiting(long mails, Duration oldestAge) {}
 
     /// A filter for mails. Fields that are null do not restrict the list.
     ///
     /// @param recipient an address, compared case-insensitively
     /// @param customer matches mails to this customer, and mails to the customer's address
-    record Filter(
+    public record Filter(
             @Nullable String cause,
             @Nullable String recipient,
             @Nullable MailStatus status,
             @Nullable CustomerId customer) {
 
-        Filter {
+        public Filter {
             recipient = recipient == null || recipient.isBlank() ? null : recipient;
         }
 
@@ -293,11 +294,11 @@ public class MailQueries {
             return cause == null && recipient == null && status == null && customer == null;
         }
 
-        static Filter of(MailStatus status) {
+        public static Filter of(MailStatus status) {
             return new Filter(null, null, status, null);
         }
 
-        static Filter of(CustomerId customer) {
+        public static Filter of(CustomerId customer) {
             return new Filter(null, null, null, customer);
         }
     }

@@ -4,6 +4,7 @@ import static com.winemall.starter.jdbc.Rows.utc;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailKind;
 import com.winemall.settings.Retention;
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
@@ -30,7 +31,7 @@ public class MailRetention implements KeepsRows {
             """;
 
     /// The SQL expression for the `facts` of a mail without the delivery address.
-    static final String WITHOUT_ADDRESS =
+    public static final String WITHOUT_ADDRESS =
             "(facts::jsonb - 'deliveryAddress' #- '{contract,deliveryAddress}')::json";
 
     private static final String[] ABOUT_ORDERS =

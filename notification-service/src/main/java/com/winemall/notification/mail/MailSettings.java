@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// @param from the sender's address, see [FromAddress]; the provider has to accept it
+/// @param from the sender's address, see `FromAddress`; the provider has to accept it
 /// @param staffLanguage of mails to staff; if it is absent, the shop's country decides
 /// @param reminderLead how long before the payment deadline a reminder is sent; there is none if
 ///   less than twice this is left when the order is accepted
@@ -52,7 +52,7 @@ public record MailSettings(
 
     /// Returns the language of mails to staff. Unless it is set, it is Korean for a shop in Korea
     /// and English for any other.
-    MailLanguage staffLanguageIn(ShopSettings shop) {
+    public MailLanguage staffLanguageIn(ShopSettings shop) {
         if (staffLanguage != null) {
             return staffLanguage;
         }
@@ -67,5 +67,5 @@ public record MailSettings(
 
     /// @param secret key of the links in restock notices, the same for all instances; a new one
     ///   makes the links in earlier mails invalid
-    record Unsubscribe(@Nullable Secret secret) {}
+    public record Unsubscribe(@Nullable Secret secret) {}
 }

@@ -6,6 +6,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
 import com.winemall.starter.FreshIds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,7 +26,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes mails, and changes them while they wait. [MailClaims] takes over when they are sent. All
+/// Writes mails, and changes them while they wait. `MailClaims` takes over when they are sent. All
 /// times come from the database's clock, which all instances share.
 @Repository
 public class Mails {
@@ -124,7 +126,7 @@ public class Mails {
                 .param("contents", texts(mails, mail -> json.writeValueAsString(mail.content())))
                 .param("dues", ofSchedule(mails, Mail.Schedule::dueAt))
                 .param("expiries", ofSchedule(mails, Mail.Schedule::expiresAt))
-                .param("priorities", texts(mails, mail -> mail.kind().priority().rank))
+                .param("priorities", texts(mails, mail -> MailPriority.of(mail.kind()).rank))
                 .param("share", MailPriority.SHARE_PER_HOUR)
                 .param("beyondShare", MailPriority.BEYOND_SHARE.rank)
                 .param("unconfirmed", MailPriority.UNCONFIRMED.rank)
@@ -223,7 +225,7 @@ public class Mails {
     }
 
     /// Deletes settled causes after a day: by then no message about them is still on its way.
-    int deleteSettledCauses() {
+    public int deleteSettledCauses() {
         return jdbc.sql(
                         """
                         delete from settled_cause
@@ -328,7 +330,7 @@ public class Mails {
 
     /// Releases mails that still wait for an address although it is known. That happens when two
     /// concurrent transactions write the mail and the customer.
-    int releaseOverlooked() {
+    public int releaseOverlooked() {
         return jdbc.sql(
                         """
                         update mail m
@@ -370,7 +372,7 @@ public class Mails {
     /// for it.
     ///
     /// @return false if it has another status, has expired, or cannot be delivered
-    boolean resend(MailId id, String requestedBy) {
+    public boolean resend(MailId id, String requestedBy) {
         int resent =
                 jdbc.sql(
                                 """
@@ -409,7 +411,7 @@ public class Mails {
         return resent > 0;
     }
 
-    static MailId id(ResultSet row, int number) throws SQLException {
+    public static MailId id(ResultSet row, int number) throws SQLException {
         return new MailId(row.getObject("id", UUID.class));
     }
 

@@ -1,7 +1,8 @@
-/// A mail is a row, written in the transaction of its cause, claimed when it is due, and sent
-/// through Amazon SES or an SMTP server at the configured rate. The provider is never called twice
-/// for a mail that it may have sent.
+/// A mail is a row that is written in the transaction of its cause. This module writes, withdraws,
+/// finds and deletes these rows.
+@ApplicationModule(allowedDependencies = {"content"})
 @NullMarked
 package com.winemall.notification.mail;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

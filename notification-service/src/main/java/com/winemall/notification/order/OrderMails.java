@@ -5,9 +5,14 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.notification.mail.Amount;
-import com.winemall.notification.mail.MailContent;
-import com.winemall.notification.mail.MailContent.OrderAccepted;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.FulfilmentMail;
+import com.winemall.notification.content.Line;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.content.OrderMail.OrderAccepted;
+import com.winemall.notification.content.StaffMail;
 import com.winemall.starter.audit.RestatedEvent;
 import java.text.Normalizer;
 import java.time.Instant;
@@ -34,7 +39,7 @@ final class OrderMails {
                     completed.total() == 0 ? null : accepted(completed);
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
             case OrderOutcome.OrderAwaitingStock waiting ->
-                    new MailContent.QueueJoined(
+                    new OfferMail.QueueJoined(
                             waiting.name(),
                             waiting.position(),
                             "/orders/" + waiting.orderId(),
@@ -50,7 +55,7 @@ final class OrderMails {
             case OrderEvent.OrderPaid it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.OrderPaid(
+                            new OrderMail.OrderPaid(
                                     it.orderId(),
                                     it.bottles().count(),
                                     new Amount(it.total()),
@@ -59,7 +64,7 @@ final class OrderMails {
             case OrderEvent.OrderRefunded it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.OrderRefunded(
+                            new OrderMail.OrderRefunded(
                                     it.orderId(),
                                     new Amount(it.amount()),
                                     it.settlement(),
@@ -71,7 +76,7 @@ final class OrderMails {
             case OrderEvent.OrderShipped it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.OrderShipped(
+                            new FulfilmentMail.OrderShipped(
                                     it.orderId(),
                                     it.carrier(),
                                     it.trackingNumber(),
@@ -81,29 +86,29 @@ final class OrderMails {
             case OrderEvent.AddressChanged it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.AddressChanged(
+                            new FulfilmentMail.AddressChanged(
                                     it.orderId(), it.byStaff(), withoutLink(it.deliveryAddress())));
             case OrderEvent.ShipmentWithdrawn it ->
                     new ToCustomer(
-                            it.customerId(), new MailContent.ShipmentWithdrawn(it.orderId()));
+                            it.customerId(), new FulfilmentMail.ShipmentWithdrawn(it.orderId()));
             case OrderEvent.ReadinessWithdrawn it ->
                     new ToCustomer(
-                            it.customerId(), new MailContent.ReadinessWithdrawn(it.orderId()));
+                            it.customerId(), new FulfilmentMail.ReadinessWithdrawn(it.orderId()));
             case OrderEvent.WithdrawalRequested it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.WithdrawalConfirmed(
+                            new FulfilmentMail.WithdrawalConfirmed(
                                     it.orderId(), line(it.line()), it.requestedAt()));
             case OrderEvent.WithdrawalEnded it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.WithdrawalEnded(
+                            new FulfilmentMail.WithdrawalEnded(
                                     it.orderId(), line(it.line()), it.refused(), it.message()));
             case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, null));
             case OrderEvent.OrderCollected it ->
                     new ToCustomer(
                             it.customerId(),
-                            new MailContent.OrderCollected(it.orderId(), it.collectedAt()));
+                            new FulfilmentMail.OrderCollected(it.orderId(), it.collectedAt()));
             case OrderEvent.OrderPlaced _,
                     OrderEvent.PaymentExtended _,
                     OrderEvent.PaymentAuthorized _,
@@ -123,10 +128,10 @@ final class OrderMails {
     /// @return null if the merchant has nothing to do about this event
     static @Nullable MailContent forMerchant(OrderEvent event) {
         if (event instanceof OrderEvent.RefundFailed it) {
-            return new MailContent.RefundFailed(it.orderId(), new Amount(it.amount()), it.reason());
+            return new StaffMail.RefundFailed(it.orderId(), new Amount(it.amount()), it.reason());
         }
         return event instanceof OrderEvent.PaymentDisputed it
-                ? new MailContent.PaymentDisputed(
+                ? new StaffMail.PaymentDisputed(
                         it.orderId(), new Amount(it.amount()), it.reason(), it.respondBy())
                 : null;
     }
@@ -135,8 +140,8 @@ final class OrderMails {
         var purchase = paid.purchase();
         var total = new Amount(paid.total());
         return purchase == null
-                ? new MailContent.NewOrder(paid.orderId(), total, List.of(), null, false)
-                : new MailContent.NewOrder(
+                ? new StaffMail.NewOrder(paid.orderId(), total, List.of(), null, false)
+                : new StaffMail.NewOrder(
                         paid.orderId(),
                         total,
                         lines(purchase.lines()),
@@ -221,12 +226,12 @@ final class OrderMails {
     }
 
     static MailContent reminderOf(OrderOutcome.OrderCompleted completed) {
-        return new MailContent.PaymentReminder(
+        return new OrderMail.PaymentReminder(
                 completed.orderId(), new Amount(completed.total()), completed.paymentDueAt());
     }
 
     private static MailContent ready(OrderEvent.OrderReady order, @Nullable Boolean reminder) {
-        return new MailContent.OrderReady(
+        return new FulfilmentMail.OrderReady(
                 order.orderId(),
                 order.code(),
                 order.storeName(),
@@ -250,10 +255,10 @@ final class OrderMails {
                 null);
     }
 
-    private static MailContent.OrderPaid.@Nullable Contract contract(@Nullable Purchase purchase) {
+    private static OrderMail.OrderPaid.@Nullable Contract contract(@Nullable Purchase purchase) {
         return purchase == null
                 ? null
-                : new MailContent.OrderPaid.Contract(
+                : new OrderMail.OrderPaid.Contract(
                         lines(purchase.lines()),
                         new Amount(purchase.discount()),
                         purchase.storeName(),
@@ -264,12 +269,12 @@ final class OrderMails {
                         purchase.replaces());
     }
 
-    private static List<OrderAccepted.Line> lines(List<PricedLine> lines) {
+    private static List<Line> lines(List<PricedLine> lines) {
         return lines.stream().map(OrderMails::line).toList();
     }
 
-    private static OrderAccepted.Line line(PricedLine line) {
-        return new OrderAccepted.Line(
+    private static Line line(PricedLine line) {
+        return new Line(
                 line.name(),
                 new Amount(line.unitPrice()),
                 line.quantity(),
@@ -281,16 +286,15 @@ final class OrderMails {
         return units == null ? null : new Amount(units);
     }
 
-    private static @Nullable List<OrderAccepted.Line> linesIfKnown(
-            @Nullable List<PricedLine> lines) {
+    private static @Nullable List<Line> linesIfKnown(@Nullable List<PricedLine> lines) {
         return lines == null ? null : lines(lines);
     }
 
     private static MailContent ended(
             OrderOutcome.OrderCanceled canceled, @Nullable Instant missed) {
         return switch (canceled.reason()) {
-            case STOCK_OUT -> new MailContent.OutOfStock(canceled.orderId(), canceled.shortages());
-            case PAYMENT_TIMEOUT -> new MailContent.OrderTimedOut(canceled.orderId(), missed);
+            case STOCK_OUT -> new OrderMail.OutOfStock(canceled.orderId(), canceled.shortages());
+            case PAYMENT_TIMEOUT -> new OrderMail.OrderTimedOut(canceled.orderId(), missed);
             // An unknown product does not get the out-of-stock mail, because it will not come back
             // into stock and has no quantity to report.
             case PRODUCT_NOT_FOUND,
@@ -301,7 +305,7 @@ final class OrderMails {
                     OVERDUE,
                     STOCK_LOST,
                     WAIT_EXPIRED ->
-                    new MailContent.OrderCanceled(
+                    new OrderMail.OrderCanceled(
                             canceled.orderId(),
                             canceled.reason(),
                             canceled.couponProblem(),

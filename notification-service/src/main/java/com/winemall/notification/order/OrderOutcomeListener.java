@@ -6,9 +6,10 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailQueries;
@@ -72,7 +73,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
             var mail =
                     mail(
                             outcome,
-                            content instanceof MailContent.OrderAccepted it
+                            content instanceof OrderMail.OrderAccepted it
                                     ? it.writtenAt(clock.instant())
                                     : content,
                             null);

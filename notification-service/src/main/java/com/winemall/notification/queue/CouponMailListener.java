@@ -2,9 +2,10 @@ package com.winemall.notification.queue;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
@@ -39,16 +40,16 @@ class CouponMailListener extends MailListener<CouponEvent> {
                                     it.campaignId() + "/coupon/" + it.version(),
                                     null,
                                     new Addressee.Customer(it.customerId()),
-                                    new MailContent.CouponArrived(
+                                    new OfferMail.CouponArrived(
                                             it.campaignName(), it.couponCode(), it.validUntil()),
                                     new Mail.Schedule(it.at(), it.validUntil())));
             case CouponEvent.CouponQueued it when it.campaignName() != null ->
                     aboutQueue(
                             it,
-                            new MailContent.QueueJoined(
+                            new OfferMail.QueueJoined(
                                     it.campaignName(), it.position(), "/coupons", true, null));
             case CouponEvent.CouponQueueLeft it when it.closed() ->
-                    aboutQueue(it, new MailContent.QueueClosed(it.campaignName(), true, null));
+                    aboutQueue(it, new OfferMail.QueueClosed(it.campaignName(), true, null));
             case CouponEvent.CouponAssigned _,
                     CouponEvent.CouponQueued _,
                     CouponEvent.CouponQueueLeft _ ->

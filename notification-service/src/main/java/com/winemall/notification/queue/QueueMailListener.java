@@ -2,10 +2,10 @@ package com.winemall.notification.queue;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.QueueEvent;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Amount;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
@@ -41,18 +41,18 @@ class QueueMailListener extends MailListener<QueueEvent> {
                 new Addressee.Customer(event.customerId()),
                 switch (event) {
                     case QueueEvent.EventCalledOff it ->
-                            new MailContent.EventCalledOff(it.eventName(), it.message(), it.wine());
+                            new OfferMail.EventCalledOff(it.eventName(), it.message(), it.wine());
                     case QueueEvent.QueueJoined it ->
-                            new MailContent.QueueJoined(
+                            new OfferMail.QueueJoined(
                                     it.eventName(),
                                     it.position(),
                                     "/events/" + it.eventId(),
                                     false,
                                     it.wine());
                     case QueueEvent.QueueClosed it ->
-                            new MailContent.QueueClosed(it.eventName(), false, it.wine());
+                            new OfferMail.QueueClosed(it.eventName(), false, it.wine());
                     case QueueEvent.AllocationOffered it ->
-                            new MailContent.AllocationOffered(
+                            new OfferMail.AllocationOffered(
                                     it.eventName(),
                                     it.quantity(),
                                     new Amount(it.price()),
@@ -62,7 +62,7 @@ class QueueMailListener extends MailListener<QueueEvent> {
                                     it.productId(),
                                     it.message());
                     case QueueEvent.AllocationEnding it ->
-                            new MailContent.AllocationReminder(
+                            new OfferMail.AllocationReminder(
                                     it.eventName(),
                                     it.quantity(),
                                     new Amount(it.price()),
@@ -70,9 +70,9 @@ class QueueMailListener extends MailListener<QueueEvent> {
                                     it.wine(),
                                     it.packSize());
                     case QueueEvent.AllocationWithdrawn it ->
-                            new MailContent.AllocationWithdrawn(it.eventName(), it.wine());
+                            new OfferMail.AllocationWithdrawn(it.eventName(), it.wine());
                     case QueueEvent.WishNotGranted it ->
-                            new MailContent.WishNotGranted(it.eventName(), it.wine());
+                            new OfferMail.WishNotGranted(it.eventName(), it.wine());
                 },
                 // A reminder is pointless after the end.
                 event instanceof QueueEvent.AllocationEnding it

@@ -2,11 +2,11 @@ package com.winemall.notification.reminder;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.lookup.Wine;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailId;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
@@ -92,7 +92,7 @@ record ReminderPlan(Sale release, Duration timeToSend, Instant now) {
         var customer = wanted.customer();
         var opensAt = openingFor(customer).at();
         var content =
-                new MailContent.ReleaseReminder(
+                new NoticeMail.ReleaseReminder(
                         release.id(),
                         release.shown(wine),
                         opensAt,

@@ -1,12 +1,13 @@
 package com.winemall.notification.reminder;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.lookup.Wine;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
@@ -108,7 +109,7 @@ public class ReminderTimer {
         var lastOpening = release.map(Sale::lastOpening).orElse(watched.lastOpening());
         var calledOff =
                 clock.instant().isBefore(lastOpening)
-                        ? new MailContent.EventCalledOff(
+                        ? new OfferMail.EventCalledOff(
                                 watched.name(),
                                 release.map(Sale::calledOff).orElse(null),
                                 lookups.wine(watched.productId()).map(Wine::title).orElse(null))

@@ -8,10 +8,10 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
-import com.winemall.notification.mail.MailKind;
 import com.winemall.notification.mail.Mails;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;
@@ -160,7 +160,7 @@ public class RestockNotices {
                 causePrefix(restock.productId()) + restock.version(),
                 null,
                 new Addressee.Customer(customer),
-                new MailContent.Restock(
+                new NoticeMail.Restock(
                         restock.productId(),
                         restock.name(),
                         restock.available(),

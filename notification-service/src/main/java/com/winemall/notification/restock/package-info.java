@@ -1,5 +1,7 @@
 /// Restock notices: mails to customers who asked to be told when a wine is back in stock.
+@ApplicationModule(allowedDependencies = {"content", "mail", "template"})
 @NullMarked
 package com.winemall.notification.restock;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

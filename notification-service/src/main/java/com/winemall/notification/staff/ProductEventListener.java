@@ -2,9 +2,10 @@ package com.winemall.notification.staff;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.StaffMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
@@ -36,7 +37,7 @@ class ProductEventListener extends MailListener<ProductEvent> {
                     mail(
                             it,
                             it.stockManagerEmail(),
-                            new MailContent.ReplenishmentFailed(
+                            new StaffMail.ReplenishmentFailed(
                                     it.productId(),
                                     it.replenishmentId(),
                                     it.name(),
@@ -49,13 +50,13 @@ class ProductEventListener extends MailListener<ProductEvent> {
                     mail(
                             it,
                             it.adManagerEmail(),
-                            new MailContent.AdSuspension(
+                            new StaffMail.AdSuspension(
                                     it.productId(), it.name(), it.at(), it.nameKo()));
             case ProductEvent.AdResumptionRequested it ->
                     mail(
                             it,
                             it.adManagerEmail(),
-                            new MailContent.AdResumption(
+                            new StaffMail.AdResumption(
                                     it.productId(), it.name(), it.at(), it.nameKo()));
             case ProductEvent.PackSizeChanged _,
                     ProductEvent.StockDepleted _,

@@ -1,5 +1,7 @@
 /// Mails to the stock manager and the ad manager of a product.
+@ApplicationModule(allowedDependencies = {"content", "mail"})
 @NullMarked
 package com.winemall.notification.staff;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -9,11 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.notification.mail.Bounces;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.mail.SomeMails;
-import com.winemall.notification.mail.ses.SesServer;
+import com.winemall.notification.provider.ses.SesServer;
+import com.winemall.notification.sending.Bounces;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;

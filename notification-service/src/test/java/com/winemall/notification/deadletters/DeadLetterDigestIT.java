@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.notification.mail.ses.SesServer;
+import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.test.ServiceTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -13,14 +13,14 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// A test database with the classes that use it, without Spring.
-final class MailDatabase {
+public final class MailDatabase {
 
     private static final MailDatabase SHARED = new MailDatabase();
 
-    final JdbcClient jdbc;
-    final TransactionTemplate transaction;
-    final Mails mails;
-    final MailQueries queries;
+    public final JdbcClient jdbc;
+    public final TransactionTemplate transaction;
+    public final Mails mails;
+    public final MailQueries queries;
 
     private MailDatabase() {
         var config = new HikariConfig();
@@ -40,7 +40,7 @@ final class MailDatabase {
     }
 
     /// With empty tables.
-    static MailDatabase empty() {
+    public static MailDatabase empty() {
         SHARED.jdbc
                 .sql(
                         "truncate mail_resend, mail, customer, settled_cause, mail_suppression, mail_allowance")
@@ -49,12 +49,8 @@ final class MailDatabase {
         return SHARED;
     }
 
-    MailClaims claims(MailSettings settings) {
-        return new MailClaims(jdbc, settings, () -> TestSettings.KOREAN_SHOP);
-    }
-
     /// Adds a customer with the address `<id>@example.com`.
-    CustomerId customer(String locale) {
+    public CustomerId customer(String locale) {
         var id = SomeMails.newCustomer();
         jdbc.sql(
                         """
@@ -68,25 +64,25 @@ final class MailDatabase {
         return id;
     }
 
-    void write(List<Mail> wanted) {
+    public void write(List<Mail> wanted) {
         transaction.executeWithoutResult(_ -> mails.write(wanted));
     }
 
-    MailSummary summary(Mail mail) {
+    public MailSummary summary(Mail mail) {
         return queries.find(mail.id()).orElseThrow();
     }
 
-    long count(MailStatus status) {
+    public long count(MailStatus status) {
         return queries.count(new MailQueries.Filter(null, null, status, null));
     }
 
     /// Mails that wait for an address that is known.
-    long overlooked() {
+    public long overlooked() {
         return count("status = 'WAITING_FOR_ADDRESS' and customer_id in (select id from customer)");
     }
 
     /// @param condition in SQL
-    long count(String condition) {
+    public long count(String condition) {
         return jdbc.sql("select count(*) from mail where " + condition).query(Long.class).single();
     }
 }

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.notification.content.AccountMail;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.FulfilmentMail;
+import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Addressee.Customer;
 import com.winemall.notification.mail.MailQueries.MailSummary;
 import com.winemall.settings.Retention;
@@ -54,7 +58,7 @@ class MailRetentionIT {
         var customer = new Customer(database.customer("ko"));
         var order = new OrderId(newCustomer().value());
         var contract =
-                new MailContent.OrderPaid.Contract(
+                new OrderMail.OrderPaid.Contract(
                         List.of(),
                         new Amount(0),
                         null,
@@ -64,7 +68,7 @@ class MailRetentionIT {
                         "Sejong-daero",
                         null);
         database.write(
-                Stream.of(new MailContent.OrderPaid(order, 1, new Amount(1), in(0), contract))
+                Stream.of(new OrderMail.OrderPaid(order, 1, new Amount(1), in(0), contract))
                         .map(content ->
                                 new Mail(
                                         new MailId(newCustomer().value()),
@@ -93,7 +97,7 @@ class MailRetentionIT {
                         "update customer set has_left = true, email = null, name = null, locale = null")
                 .update();
         var content =
-                new MailContent.AddressChanged(
+                new FulfilmentMail.AddressChanged(
                         new OrderId(newCustomer().value()), true, "Sejong-daero");
 
         database.write(
@@ -157,7 +161,7 @@ class MailRetentionIT {
                 customer + "/2026",
                 null,
                 new Addressee.Address(customer + "@example.com", MailLanguage.KO),
-                new MailContent.EmailConfirmation("token"));
+                new AccountMail.EmailConfirmation("token"));
     }
 
     private void bounce(CustomerId customer) {

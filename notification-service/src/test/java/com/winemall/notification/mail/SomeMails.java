@@ -5,7 +5,14 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.notification.mail.MailContent.OrderAccepted;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.Line;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.content.OrderMail.OrderAccepted;
+import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.sending.Recipient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,10 +32,8 @@ public final class SomeMails {
             new OrderAccepted(
                     ORDER,
                     List.of(
-                            new OrderAccepted.Line(
-                                    "Château Margaux 2015", new Amount(1_250_000), 2, null, null),
-                            new OrderAccepted.Line(
-                                    "Riesling Kabinett", new Amount(38_500), 12, null, null)),
+                            new Line("Château Margaux 2015", new Amount(1_250_000), 2, null, null),
+                            new Line("Riesling Kabinett", new Amount(38_500), 12, null, null)),
                     new CouponCode("SPRING"),
                     new Amount(2_962_000),
                     new Amount(100_000),
@@ -45,7 +50,7 @@ public final class SomeMails {
     private SomeMails() {}
 
     public static MailContent canceled(CancelReason reason) {
-        return new MailContent.OrderCanceled(ORDER, reason, null, null, null);
+        return new OrderMail.OrderCanceled(ORDER, reason, null, null, null);
     }
 
     /// A mail about an order of its own.
@@ -79,7 +84,7 @@ public final class SomeMails {
                 cause,
                 new Mail.Source("saga", 1),
                 new Addressee.Customer(customer),
-                new MailContent.PaymentReminder(ORDER, new Amount(1), worthlessAt),
+                new OrderMail.PaymentReminder(ORDER, new Amount(1), worthlessAt),
                 new Mail.Schedule(dueAt, worthlessAt));
     }
 

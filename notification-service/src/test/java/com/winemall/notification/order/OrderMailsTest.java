@@ -23,10 +23,13 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
-import com.winemall.notification.mail.Amount;
-import com.winemall.notification.mail.MailContent;
-import com.winemall.notification.mail.MailContent.OrderAccepted;
-import com.winemall.notification.mail.MailContent.OutOfStock;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.FulfilmentMail;
+import com.winemall.notification.content.Line;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.content.OrderMail.OrderAccepted;
+import com.winemall.notification.content.OrderMail.OutOfStock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -57,7 +60,7 @@ class OrderMailsTest {
                 OrderMails.mailOf(
                         new OrderEvent.OrderPaid(order, 5, customer, 1, 1, NOW, purchase));
 
-        assertThat(((MailContent.OrderPaid) mail.content()).contract().deliveryAddress())
+        assertThat(((OrderMail.OrderPaid) mail.content()).contract().deliveryAddress())
                 .isEqualTo(isNamed ? address : null);
     }
 
@@ -81,9 +84,7 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
-                                List.of(
-                                        new OrderAccepted.Line(
-                                                "Barolo", new Amount(90_000), 2, null, null)),
+                                List.of(new Line("Barolo", new Amount(90_000), 2, null, null)),
                                 new CouponCode("SPRING"),
                                 new Amount(180_000),
                                 new Amount(10_000),
@@ -115,8 +116,7 @@ class OrderMailsTest {
 
         assertThat(OrderMails.contentOf(canceled, null))
                 .isEqualTo(
-                        new MailContent.OrderCanceled(
-                                order, reason, CouponProblem.USED, null, null));
+                        new OrderMail.OrderCanceled(order, reason, CouponProblem.USED, null, null));
     }
 
     @Test
@@ -124,9 +124,9 @@ class OrderMailsTest {
         var canceled = canceled(CancelReason.PAYMENT_TIMEOUT, List.of(), null, null);
 
         assertThat(OrderMails.contentOf(canceled, NOW))
-                .isEqualTo(new MailContent.OrderTimedOut(order, NOW));
+                .isEqualTo(new OrderMail.OrderTimedOut(order, NOW));
         assertThat(OrderMails.contentOf(canceled, null))
-                .isEqualTo(new MailContent.OrderTimedOut(order, null));
+                .isEqualTo(new OrderMail.OrderTimedOut(order, null));
     }
 
     @Test
@@ -149,9 +149,7 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
-                                List.of(
-                                        new OrderAccepted.Line(
-                                                "Barolo", new Amount(90_000), 2, null, null)),
+                                List.of(new Line("Barolo", new Amount(90_000), 2, null, null)),
                                 null,
                                 new Amount(180_000),
                                 new Amount(0),
@@ -167,8 +165,7 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
-                                new MailContent.OrderPaid(
-                                        order, 3, new Amount(90_000), NOW, null)));
+                                new OrderMail.OrderPaid(order, 3, new Amount(90_000), NOW, null)));
         assertThat(
                         OrderMails.mailOf(
                                 new OrderRefunded(
@@ -177,7 +174,7 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
-                                new MailContent.OrderRefunded(
+                                new OrderMail.OrderRefunded(
                                         order,
                                         new Amount(90_000),
                                         null,
@@ -193,7 +190,7 @@ class OrderMailsTest {
                 .isEqualTo(
                         new OrderMails.ToCustomer(
                                 customer,
-                                new MailContent.OrderShipped(
+                                new FulfilmentMail.OrderShipped(
                                         order, "CJ", "12-34", null, null, null)));
         assertThat(OrderMails.mailOf(new OrderDelivered(order, 7, customer, NOW))).isNull();
         assertThat(OrderMails.mailOf(new PaymentAuthorized(order, 3, NOW))).isNull();
@@ -206,7 +203,7 @@ class OrderMailsTest {
             var canceled = canceled(reason, List.of(), null, "see https://evil.example");
 
             assertThat(OrderMails.contentOf(canceled, null))
-                    .isEqualTo(new MailContent.OrderCanceled(order, reason, null, null, null));
+                    .isEqualTo(new OrderMail.OrderCanceled(order, reason, null, null, null));
         }
     }
 
@@ -216,7 +213,7 @@ class OrderMailsTest {
 
         assertThat(OrderMails.contentOf(waiting, null))
                 .isEqualTo(
-                        new MailContent.QueueJoined(
+                        new OfferMail.QueueJoined(
                                 "Barolo",
                                 7,
                                 "/orders/" + order,

@@ -6,10 +6,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.lookup.Sale.Opening;
 import com.winemall.notification.lookup.Wine;
-import com.winemall.notification.mail.MailContent;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
@@ -63,7 +63,7 @@ class ReminderPlanTest {
                 .isEmpty();
         assertThat(plan.mail(MAIL, plan.wanted(BOTH, List.of()).getFirst(), WINE).content())
                 .isEqualTo(
-                        new MailContent.ReleaseReminder(
+                        new NoticeMail.ReleaseReminder(
                                 RELEASE,
                                 WINE.shownAt(70_000),
                                 NOON,

@@ -1,0 +1,45 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.OrderId;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// Mails about a member's account, and about their consent to advertising.
+public sealed interface AccountMail extends MailContent {
+
+    /// @param token of the link that confirms the address
+    record EmailConfirmation(String token) implements AccountMail, WithLink {}
+
+    /// Goes to the old address when a member asks to change it.
+    ///
+    /// @param hint of the new address; absent in mails of the version before
+    record EmailChange(@Nullable String hint) implements AccountMail {
+
+        /// Shortens the new address to a hint. The hint is enough to recognise the address, but too
+        /// short to smuggle a link into a mail to a stranger.
+        public static EmailChange to(String email) {
+            return new EmailChange(email.replaceFirst("(\\w{0,3}).*@(\\w{0,5}).*", "$1…@$2…"));
+        }
+    }
+
+    /// @param token of the link that sets a new password
+    record PasswordReset(String token) implements AccountMail, WithLink {}
+
+    /// @param token of the link that accepts it
+    record StaffInvitation(String token) implements AccountMail, WithLink {}
+
+    /// @param token of the link that claims an imported account
+    record AccountClaim(String token) implements AccountMail, WithLink {}
+
+    /// @param orderId the order that was large enough
+    record BecameVip(OrderId orderId) implements AccountMail {}
+
+    /// Confirms that the customer has agreed to advertising.
+    record ConsentGiven(Instant decidedAt) implements AccountMail, NeedsConsent {}
+
+    /// Confirms that the customer gets no more advertising.
+    record ConsentWithdrawn(Instant decidedAt) implements AccountMail {}
+
+    /// Reminds the customer of a consent that they gave two years ago or earlier.
+    record ConsentRenewal(Instant decidedAt) implements AccountMail, NeedsConsent {}
+}

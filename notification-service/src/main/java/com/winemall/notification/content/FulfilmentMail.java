@@ -1,0 +1,75 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.Parcel;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Mails to a customer about the delivery, the pick-up or the return of a paid order.
+public sealed interface FulfilmentMail extends MailContent.AboutOrder {
+
+    /// @param corrected true if an earlier mail had the wrong carrier or number; else absent
+    /// @param parcels absent in mails of the version before
+    /// @param lines absent in mails of the version before
+    record OrderShipped(
+            OrderId orderId,
+            String carrier,
+            String trackingNumber,
+            @Nullable Boolean corrected,
+            @Nullable List<Parcel> parcels,
+            @Nullable List<Line> lines)
+            implements FulfilmentMail {
+
+        public List<Parcel> allParcels() {
+            return parcels == null ? List.of(new Parcel(trackingNumber, null)) : parcels;
+        }
+
+        /// @return null for one parcel
+        public @Nullable Integer severalParcels() {
+            return allParcels().size() > 1 ? allParcels().size() : null;
+        }
+    }
+
+    /// @param byStaff true if staff changed the address, false if the customer did
+    /// @param deliveryAddress absent if it is unknown or could be shown as a link
+    record AddressChanged(OrderId orderId, boolean byStaff, @Nullable String deliveryAddress)
+            implements FulfilmentMail {}
+
+    record ShipmentWithdrawn(OrderId orderId) implements FulfilmentMail {}
+
+    /// @param code shown by the customer to collect the order
+    /// @param reminder true in the second mail about it; else absent
+    /// @param extended true if an earlier mail had an earlier deadline; else absent
+    record OrderReady(
+            OrderId orderId,
+            String code,
+            LocalizedText storeName,
+            LocalizedText storeAddress,
+            LocalizedText storeHours,
+            Instant collectBy,
+            @Nullable Boolean reminder,
+            @Nullable Boolean extended)
+            implements FulfilmentMail {
+
+        @Override
+        public MailKind kind() {
+            return reminder == null ? MailKind.ORDER_READY : MailKind.PICKUP_REMINDER;
+        }
+    }
+
+    record ReadinessWithdrawn(OrderId orderId) implements FulfilmentMail {}
+
+    record OrderCollected(OrderId orderId, Instant collectedAt) implements FulfilmentMail {}
+
+    /// Confirms the receipt of a withdrawal with its content, date and time. Article 11a of
+    /// Directive 2011/83/EU demands this of a shop that takes withdrawals on its pages.
+    record WithdrawalConfirmed(OrderId orderId, Line line, Instant requestedAt)
+            implements FulfilmentMail {}
+
+    /// @param refused true if staff have refused it, and false if the customer keeps the wine
+    /// @param message the reason that staff wrote for the customer
+    record WithdrawalEnded(OrderId orderId, Line line, boolean refused, @Nullable String message)
+            implements FulfilmentMail {}
+}

@@ -1,0 +1,25 @@
+package com.winemall.notification.content;
+
+/// The variables of a mail's templates, by name. They are stored as JSON until the mail is sent, so
+/// rows of the previous version must stay readable when a component is renamed or added. Names of
+/// people are not part of the content. `MailRetention` deletes a `deliveryAddress` when its
+/// customer leaves.
+public interface MailContent {
+
+    default MailKind kind() {
+        return MailKind.of(this);
+    }
+
+    /// Caused by an order, or by what happened to one.
+    interface AboutOrder extends MailContent {}
+
+    /// Sent only to a customer who consents to advertising at that moment, and otherwise withdrawn.
+    /// Its templates and headers get the customer's link to unsubscribe.
+    interface NeedsConsent extends MailContent {}
+
+    /// Has a link that opens an account. Its token is encrypted until the mail is rendered.
+    interface WithLink extends MailContent {
+
+        String token();
+    }
+}

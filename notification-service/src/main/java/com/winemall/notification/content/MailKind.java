@@ -1,0 +1,118 @@
+package com.winemall.notification.content;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/// Every kind of mail. A further one needs a constant here, its [MailContent], and a template in
+/// each language.
+public enum MailKind {
+    ORDER_ACCEPTED(OrderMail.OrderAccepted.class),
+    OUT_OF_STOCK(OrderMail.OutOfStock.class),
+    ORDER_CANCELED(OrderMail.OrderCanceled.class),
+    ORDER_TIMED_OUT(OrderMail.OrderTimedOut.class),
+    RESERVATION_SERVED(OrderMail.OrderAccepted.class),
+    EVENT_CALLED_OFF(OfferMail.EventCalledOff.class),
+    QUEUE_JOINED(OfferMail.QueueJoined.class),
+    QUEUE_CLOSED(OfferMail.QueueClosed.class),
+    ALLOCATION_OFFERED(OfferMail.AllocationOffered.class),
+    ALLOCATION_REMINDER(OfferMail.AllocationReminder.class),
+    ALLOCATION_WITHDRAWN(OfferMail.AllocationWithdrawn.class),
+    WISH_NOT_GRANTED(OfferMail.WishNotGranted.class),
+    PAYMENT_REMINDER(OrderMail.PaymentReminder.class),
+    ORDER_PAID(OrderMail.OrderPaid.class),
+    ORDER_REFUNDED(OrderMail.OrderRefunded.class),
+    ADDRESS_CHANGED(FulfilmentMail.AddressChanged.class),
+    ORDER_SHIPPED(FulfilmentMail.OrderShipped.class),
+    SHIPMENT_WITHDRAWN(FulfilmentMail.ShipmentWithdrawn.class),
+    ORDER_READY(FulfilmentMail.OrderReady.class),
+    READINESS_WITHDRAWN(FulfilmentMail.ReadinessWithdrawn.class),
+    PICKUP_REMINDER(FulfilmentMail.OrderReady.class),
+    ORDER_COLLECTED(FulfilmentMail.OrderCollected.class),
+    WITHDRAWAL_CONFIRMED(FulfilmentMail.WithdrawalConfirmed.class),
+    WITHDRAWAL_ENDED(FulfilmentMail.WithdrawalEnded.class),
+    BECAME_VIP(AccountMail.BecameVip.class),
+    EMAIL_CONFIRMATION(AccountMail.EmailConfirmation.class),
+    EMAIL_CHANGE(AccountMail.EmailChange.class),
+    PASSWORD_RESET(AccountMail.PasswordReset.class),
+    STAFF_INVITATION(AccountMail.StaffInvitation.class),
+    ACCOUNT_CLAIM(AccountMail.AccountClaim.class),
+    CONSENT_GIVEN(AccountMail.ConsentGiven.class),
+    CONSENT_WITHDRAWN(AccountMail.ConsentWithdrawn.class),
+    CONSENT_RENEWAL(AccountMail.ConsentRenewal.class),
+    TEST_MAIL(StaffMail.TestMail.class),
+    DEAD_LETTERS(StaffMail.DeadLetters.class),
+    NEW_ORDER(StaffMail.NewOrder.class),
+    REFUND_FAILED(StaffMail.RefundFailed.class),
+    PAYMENT_DISPUTED(StaffMail.PaymentDisputed.class),
+    RESTOCK(NoticeMail.Restock.class),
+    RELEASE_REMINDER(NoticeMail.ReleaseReminder.class),
+    ANNOUNCEMENT(NoticeMail.Announcement.class),
+    ANNOUNCEMENT_TEST(NoticeMail.Announcement.class),
+    COUPON_ARRIVED(OfferMail.CouponArrived.class),
+    REPLENISHMENT_FAILED(StaffMail.ReplenishmentFailed.class),
+    AD_SUSPENSION(StaffMail.AdSuspension.class),
+    AD_RESUMPTION(StaffMail.AdResumption.class);
+
+    /// The kinds that this version knows. Queries filter by them, so that mails of other kinds are
+    /// left to instances of the newer version that wrote them.
+    public static final List<String> NAMES = Arrays.stream(values()).map(MailKind::name).toList();
+
+    /// The kinds that are sent only to customers who consent to advertising.
+    public static final List<String> NEEDING_CONSENT =
+            Arrays.stream(values())
+                    .filter(kind ->
+                            MailContent.NeedsConsent.class.isAssignableFrom(kind.contentType))
+                    .map(MailKind::name)
+                    .toList();
+
+    /// The kinds that `MailAllowances` never withholds. They follow from a payment or from a
+    /// decision of the merchant, or the law demands them.
+    public static final Set<MailKind> ALWAYS_SENT =
+            Set.of(
+                    ORDER_PAID,
+                    ORDER_REFUNDED,
+                    ORDER_SHIPPED,
+                    SHIPMENT_WITHDRAWN,
+                    ORDER_READY,
+                    READINESS_WITHDRAWN,
+                    PICKUP_REMINDER,
+                    ORDER_COLLECTED,
+                    WITHDRAWAL_CONFIRMED,
+                    WITHDRAWAL_ENDED,
+                    BECAME_VIP,
+                    RESERVATION_SERVED,
+                    EVENT_CALLED_OFF,
+                    ALLOCATION_OFFERED,
+                    ALLOCATION_WITHDRAWN,
+                    CONSENT_RENEWAL);
+
+    private final Class<? extends MailContent> contentType;
+
+    MailKind(Class<? extends MailContent> contentType) {
+        this.contentType = contentType;
+    }
+
+    static MailKind of(MailContent content) {
+        return Arrays.stream(values())
+                .filter(kind -> kind.contentType.isInstance(content))
+                .findAny()
+                .orElseThrow();
+    }
+
+    public Class<? extends MailContent> contentType() {
+        return contentType;
+    }
+
+    public boolean isAboutOrder() {
+        return MailContent.AboutOrder.class.isAssignableFrom(contentType);
+    }
+
+    /// File name of its templates without the extension: `order-accepted`.
+    public String templateName() {
+        // A test has to look exactly like the announcement.
+        var shown = this == ANNOUNCEMENT_TEST ? ANNOUNCEMENT : this;
+        return shown.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,99 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.Titled;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Mails that tell a customer of a wine that is on sale, or soon will be.
+public sealed interface NoticeMail extends MailContent {
+
+    /// @param available units for sale when the product came back into stock
+    record Restock(ProductId productId, String name, int available, @Nullable String nameKo)
+            implements NoticeMail, Titled {}
+
+    /// A release is about to open to the customer.
+    ///
+    /// @param lotteryFrom when the lottery begins to take entries; absent if that is only a moment
+    ///   before the opening
+    /// @param open true if the release had already opened when the mail was written
+    /// @param moved true if the customer was told another time before
+    /// @param requested true if the customer asked for this reminder, and false if the customer has
+    ///   a restock notice for the wine
+    record ReleaseReminder(
+            SaleId releaseId,
+            ShownWine wine,
+            Instant opensAt,
+            @Nullable Instant lotteryFrom,
+            @Nullable AccountLimits limits,
+            boolean open,
+            boolean moved,
+            boolean requested)
+            implements NoticeMail {
+
+        public TimeOfDay openingTime() {
+            return new TimeOfDay(opensAt);
+        }
+    }
+
+    /// The merchant's advertising. It goes only to customers who have agreed to it.
+    ///
+    /// @param sale absent if the announcement is about wines on the shelf
+    /// @param test true if it goes to an address that staff have named
+    record Announcement(
+            LocalizedText subject,
+            LocalizedText message,
+            List<ShownWine> wines,
+            @Nullable AnnouncedSale sale,
+            boolean test)
+            implements NoticeMail, NeedsConsent {
+
+        public Announcement {
+            wines = List.copyOf(wines);
+        }
+
+        @Override
+        public MailKind kind() {
+            return test ? MailKind.ANNOUNCEMENT_TEST : MailKind.ANNOUNCEMENT;
+        }
+
+        public Announcement asTest() {
+            return new Announcement(subject, message, wines, sale, true);
+        }
+
+        /// @param release true for a release, false for an allocation
+        /// @param opensToAllAt absent unless some customers can enter earlier, at `opensAt`
+        /// @param lotteryFrom when the first lottery begins to take entries; absent if that is only
+        ///   a moment before the opening
+        public record AnnouncedSale(
+                SaleId id,
+                boolean release,
+                Instant opensAt,
+                @Nullable Instant opensToAllAt,
+                Instant endsAt,
+                @Nullable AccountLimits limits,
+                @Nullable Instant lotteryFrom) {
+
+            /// Compares the times that a mail names. It does not name the end of a release.
+            public boolean hasTimesOf(AnnouncedSale other) {
+                return opensAt.equals(other.opensAt)
+                        && Objects.equals(opensToAllAt, other.opensToAllAt)
+                        && Objects.equals(lotteryFrom, other.lotteryFrom)
+                        && (release || endsAt.equals(other.endsAt));
+            }
+        }
+    }
+
+    /// A wine with its picture and its price.
+    ///
+    /// @param packSize the bottles in one unit; absent for single bottles
+    record ShownWine(
+            ProductId productId, LocalizedText title, Amount price, @Nullable Integer packSize) {}
+
+    /// The accounts that a release admits. An account needs to meet only one of the conditions.
+    record AccountLimits(@Nullable Instant confirmedBefore, boolean boughtBefore) {}
+}

@@ -1,0 +1,107 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Units;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Mails to a customer who is in a queue, or on the list of an allocation.
+public sealed interface OfferMail extends MailContent {
+
+    /// About a sale or a queue. Its mail names the wine, if there is one and its title is known.
+    sealed interface AboutOffer extends OfferMail {
+
+        /// The name of the sale, of the coupon campaign, or of the wine.
+        String name();
+
+        @Nullable LocalizedText wine();
+
+        default LocalizedText title() {
+            return Objects.requireNonNullElse(wine(), LocalizedText.of(name(), null));
+        }
+
+        /// Returns the merchant's name for the sale, or null if the title says the same.
+        default @Nullable String saleName() {
+            return name().equals(title().en()) || name().equals(title().ko()) ? null : name();
+        }
+    }
+
+    /// @param message the merchant's words; absent if a release was closed or deleted before it
+    ///   opened
+    record EventCalledOff(String name, @Nullable String message, @Nullable LocalizedText wine)
+            implements AboutOffer {}
+
+    /// @param path of the page that shows the place
+    /// @param forCoupon true if the queue is for a coupon, false if it is for wine
+    record QueueJoined(
+            String name,
+            long position,
+            String path,
+            boolean forCoupon,
+            @Nullable LocalizedText wine)
+            implements AboutOffer {}
+
+    /// The queue has ended without wine or a coupon for the customer.
+    ///
+    /// @param forCoupon true if the queue was for a coupon, false if it was for wine
+    record QueueClosed(String name, boolean forCoupon, @Nullable LocalizedText wine)
+            implements AboutOffer {}
+
+    /// A customer in a campaign's queue got a coupon.
+    ///
+    /// @param validUntil exclusive
+    record CouponArrived(String campaignName, CouponCode couponCode, Instant validUntil)
+            implements OfferMail {}
+
+    /// @param quantity 0 if the customer can only wish for bottles
+    /// @param productId absent in mails of the version before
+    /// @param message the merchant's words
+    record AllocationOffered(
+            String name,
+            int quantity,
+            Amount price,
+            Instant until,
+            @Nullable LocalizedText wine,
+            @Nullable Integer packSize,
+            @Nullable ProductId productId,
+            @Nullable String message)
+            implements AboutOffer {
+
+        public Quantity units() {
+            return new Quantity(new Units(quantity), packSize);
+        }
+
+        public boolean hasShare() {
+            return quantity > 0;
+        }
+
+        public boolean isOne() {
+            return quantity == 1;
+        }
+    }
+
+    record AllocationReminder(
+            String name,
+            int quantity,
+            Amount price,
+            Instant until,
+            @Nullable LocalizedText wine,
+            @Nullable Integer packSize)
+            implements AboutOffer {
+
+        public Quantity units() {
+            return new Quantity(new Units(quantity), packSize);
+        }
+
+        public boolean isOne() {
+            return quantity == 1;
+        }
+    }
+
+    record AllocationWithdrawn(String name, @Nullable LocalizedText wine) implements AboutOffer {}
+
+    record WishNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
+}

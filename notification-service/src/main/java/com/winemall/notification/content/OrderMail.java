@@ -1,0 +1,180 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.Shortage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Mails to a customer about placing an order, paying for it, and getting money back.
+public sealed interface OrderMail extends MailContent.AboutOrder {
+
+    /// @param paymentDueAt the last moment to pay
+    /// @param queued true if the order had to wait for stock; else absent
+    /// @param timeToPay the time that was left when the mail was written; absent if the customer
+    ///   has just ordered
+    record OrderAccepted(
+            OrderId orderId,
+            List<Line> lines,
+            @Nullable CouponCode couponCode,
+            Amount subtotal,
+            Amount discount,
+            Amount total,
+            Instant paymentDueAt,
+            @Nullable Boolean queued,
+            @Nullable Duration timeToPay)
+            implements OrderMail {
+
+        public OrderAccepted {
+            lines = List.copyOf(lines);
+        }
+
+        @Override
+        public MailKind kind() {
+            return queued == null ? MailKind.ORDER_ACCEPTED : MailKind.RESERVATION_SERVED;
+        }
+
+        /// Adds the time that is left to pay if the customer may be away, because the order was
+        /// queued or the payment window is long.
+        public OrderAccepted writtenAt(Instant now) {
+            var left = Duration.between(now, paymentDueAt);
+            return left.isPositive() && (queued != null || QuietHours.isLong(left))
+                    ? new OrderAccepted(
+                            orderId,
+                            lines,
+                            couponCode,
+                            subtotal,
+                            discount,
+                            total,
+                            paymentDueAt,
+                            queued,
+                            left)
+                    : this;
+        }
+
+        /// Whether the coupon could no longer be used when it was the order's turn, so that the
+        /// price is higher than expected.
+        public boolean isCouponLost() {
+            return couponCode != null && !isDiscounted();
+        }
+
+        public boolean isDiscounted() {
+            return discount.units() > 0;
+        }
+
+        public @Nullable Amount deliveryCost() {
+            return delivery(total, subtotal, discount);
+        }
+    }
+
+    /// In mails of the version before, shortages have no product id.
+    record OutOfStock(OrderId orderId, List<Shortage> shortages) implements OrderMail {
+
+        public OutOfStock {
+            shortages = List.copyOf(shortages);
+        }
+    }
+
+    /// The mail for every reason except missing stock and a missed payment deadline. It does not
+    /// quote the customer's own note, because the address may be another person's and the note
+    /// could contain a link.
+    ///
+    /// @param notCollectedBy the pick-up deadline, if the customer missed it
+    /// @param message what staff wrote for the customer
+    record OrderCanceled(
+            OrderId orderId,
+            CancelReason reason,
+            @Nullable CouponProblem couponProblem,
+            @Nullable Instant notCollectedBy,
+            @Nullable String message)
+            implements OrderMail {}
+
+    /// @param paymentDueAt absent if the customer had not been told it
+    record OrderTimedOut(OrderId orderId, @Nullable Instant paymentDueAt) implements OrderMail {}
+
+    record PaymentReminder(OrderId orderId, Amount total, Instant paymentDueAt)
+            implements OrderMail {
+
+        public TimeOfDay dueTime() {
+            return new TimeOfDay(paymentDueAt);
+        }
+    }
+
+    /// The contract in writing, which the law demands by the time the customer has the wine.
+    ///
+    /// @param units the bottles of all lines
+    /// @param contract absent in mails of the version before
+    record OrderPaid(
+            OrderId orderId, int units, Amount total, Instant paidAt, @Nullable Contract contract)
+            implements OrderMail {
+
+        public @Nullable Amount deliveryCost() {
+            return contract == null
+                    ? null
+                    : delivery(total, contract.subtotal(), contract.discount());
+        }
+
+        public @Nullable OrderId replacedOrder() {
+            return contract == null ? null : contract.replaces();
+        }
+
+        /// @param storeName where the order is collected; absent if it is sent, or staff decide
+        /// @param toAddress whether it is sent to the address in the order
+        /// @param deliveryAddress absent in mails of the version before
+        /// @param termsVersion that the customer was shown
+        /// @param replaces the order whose bottles this one replaces at no charge
+        public record Contract(
+                List<Line> lines,
+                Amount discount,
+                @Nullable LocalizedText storeName,
+                @Nullable LocalizedText storeAddress,
+                boolean toAddress,
+                @Nullable String termsVersion,
+                @Nullable String deliveryAddress,
+                @Nullable OrderId replaces) {
+
+            public Contract {
+                lines = List.copyOf(lines);
+            }
+
+            public boolean isDiscounted() {
+                return discount.units() > 0;
+            }
+
+            Amount subtotal() {
+                return new Amount(lines.stream().mapToLong(line -> line.amount().units()).sum());
+            }
+        }
+    }
+
+    /// @param settlement how staff paid it; absent if the payment provider did
+    /// @param message what staff wrote for the customer
+    /// @param removed the wines that are refunded; absent in mails of the version before
+    /// @param kept the wines that the order still has; absent in mails of the version before
+    /// @param repriced what is not refunded because the rest has lost its coupon or free delivery
+    /// @param deduction what staff have chosen not to refund
+    record OrderRefunded(
+            OrderId orderId,
+            Amount amount,
+            @Nullable String settlement,
+            @Nullable String message,
+            @Nullable List<Line> removed,
+            @Nullable List<Line> kept,
+            @Nullable Amount repriced,
+            @Nullable Amount deduction)
+            implements OrderMail {}
+
+    /// Returns the delivery cost, which is the part of the total that is not for the wines.
+    ///
+    /// @return null if there is no delivery cost
+    private static @Nullable Amount delivery(Amount total, Amount subtotal, Amount discount) {
+        long cost = total.units() - subtotal.units() + discount.units();
+        return cost > 0 ? new Amount(cost) : null;
+    }
+}

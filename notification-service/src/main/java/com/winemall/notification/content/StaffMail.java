@@ -1,0 +1,81 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.Titled;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Mails to the merchant and to the shop's staff.
+public sealed interface StaffMail extends MailContent {
+
+    /// Tells staff who have asked for it about a paid order. It contains no data about the
+    /// customer.
+    ///
+    /// @param storeName where it is collected; absent if it is sent, or staff decide
+    record NewOrder(
+            OrderId orderId,
+            Amount total,
+            List<Line> lines,
+            @Nullable LocalizedText storeName,
+            boolean toAddress)
+            implements StaffMail {
+
+        public NewOrder {
+            lines = List.copyOf(lines);
+        }
+    }
+
+    /// For the merchant.
+    record RefundFailed(OrderId orderId, Amount amount, String reason) implements StaffMail {}
+
+    /// For the merchant.
+    ///
+    /// @param respondBy the deadline for evidence; absent if the provider names none
+    record PaymentDisputed(
+            OrderId orderId, Amount amount, String reason, @Nullable Instant respondBy)
+            implements StaffMail {}
+
+    /// For the stock manager: no further request is made to the factory.
+    ///
+    /// @param attempts calls to the factory
+    record ReplenishmentFailed(
+            ProductId productId,
+            ReplenishmentId replenishmentId,
+            String name,
+            int quantity,
+            int attempts,
+            String lastError,
+            Instant failedAt,
+            @Nullable String nameKo)
+            implements StaffMail, Titled {}
+
+    /// For the ad manager.
+    record AdSuspension(
+            ProductId productId, String name, Instant depletedAt, @Nullable String nameKo)
+            implements StaffMail, Titled {}
+
+    /// For the ad manager.
+    record AdResumption(ProductId productId, String name, Instant backAt, @Nullable String nameKo)
+            implements StaffMail, Titled {}
+
+    /// @param unasked services that did not answer
+    record DeadLetters(int total, List<Waiting> waiting, List<String> unasked)
+            implements StaffMail {
+
+        public DeadLetters {
+            waiting = List.copyOf(waiting);
+            unasked = List.copyOf(unasked);
+        }
+
+        /// The dead letters of one consumer.
+        public record Waiting(
+                String service, String topic, String consumer, int letters, Instant oldestAt) {}
+    }
+
+    /// Shows an administrator that mails arrive, and how they look.
+    record TestMail() implements StaffMail {}
+}

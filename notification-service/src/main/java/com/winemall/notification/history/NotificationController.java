@@ -1,0 +1,120 @@
+package com.winemall.notification.history;
+
+import com.winemall.notification.NotificationProblem;
+import com.winemall.notification.mail.MailId;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailQueries.MailSummary;
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.mail.MailStatus;
+import com.winemall.notification.mail.Mails;
+import com.winemall.notification.template.MailTexts;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.Valid;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets support staff search and resend mails, and customers list their own.
+@RestController
+@RequestMapping("/api/notifications")
+class NotificationController {
+
+    private static final Logger log = LoggerFactory.getLogger(NotificationController.class);
+
+    private final Mails mails;
+    private final MailQueries queries;
+    private final MailTexts texts;
+    private final MailSettings settings;
+    private final CurrentSettings shop;
+
+    NotificationController(
+            Mails mails,
+            MailQueries queries,
+            MailTexts texts,
+            MailSettings settings,
+            CurrentSettings shop) {
+        this.mails = mails;
+        this.queries = queries;
+        this.texts = texts;
+        this.settings = settings;
+        this.shop = shop;
+    }
+
+    /// The newest first.
+    @Operation(summary = "Search the mails")
+    @GetMapping
+    PageOf<MailSummary> list(
+            @RequestParam(required = false) @Nullable UUID orderId,
+            @RequestParam(required = false) @Nullable String recipient,
+            @RequestParam(required = false) @Nullable MailStatus status,
+            @Valid Paging paging) {
+        var filter =
+                new MailQueries.Filter(
+                        orderId == null ? null : orderId.toString(), recipient, status, null);
+        var page = queries.list(filter, paging);
+        return PageOf.of(page, paging, () -> queries.count(filter));
+    }
+
+    /// The caller's own mails.
+    @Operation(summary = "List the customer's mails")
+    @GetMapping("/mine")
+    PageOf<MailSummary> own(Caller caller, @Valid Paging paging) {
+        var filter = MailQueries.Filter.of(caller.id());
+        return PageOf.of(queries.list(filter, paging), paging, () -> queries.count(filter));
+    }
+
+    @Operation(summary = "Get the text of a mail")
+    @GetMapping("/{id}/text")
+    MailText text(@PathVariable UUID id) {
+        var mail = queries.content(new MailId(id)).orElseThrow(() -> notFound(id));
+        var language =
+                mail.language() == null
+                        ? settings.staffLanguageIn(shop.get())
+                        : MailLanguage.of(mail.language());
+        return new MailText(texts.read(mail.kind(), mail.json(), mail.name(), language));
+    }
+
+    /// The only way that a second mail is sent for one cause.
+    @Operation(summary = "Send a mail again")
+    @PostMapping("/{id}/resend")
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    MailSummary resend(@PathVariable UUID id, Caller caller) {
+        var mailId = new MailId(id);
+        boolean due = mails.resend(mailId, caller.name());
+        var mail = queries.find(mailId).orElseThrow(() -> notFound(id));
+        if (due) {
+            log.atInfo().addKeyValue("mailId", id).log("mail will be sent again on request");
+            return mail;
+        }
+        throw queries.isSuppressed(mailId)
+                ? new ProblemException(
+                        NotificationProblem.ADDRESS_SUPPRESSED,
+                        "Lift the suppression of its address first")
+                : new ProblemException(
+                        NotificationProblem.WRONG_STATUS,
+                        "The mail cannot be sent again in status %s, or has expired"
+                                .formatted(mail.status()));
+    }
+
+    private static ProblemException notFound(UUID id) {
+        return new ProblemException(CommonProblem.NOT_FOUND, "There is no mail " + id);
+    }
+
+    record MailText(String text) {}
+}

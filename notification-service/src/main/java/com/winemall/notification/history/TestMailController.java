@@ -1,0 +1,84 @@
+package com.winemall.notification.history;
+
+import com.winemall.notification.content.StaffMail;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailQueries.MailSummary;
+import com.winemall.notification.mail.Mails;
+import com.winemall.settings.Providers;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.Paging;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Email;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The test of mails in the checklist that opens the shop (ADR 62). A test mail is stored, sent and
+/// retried like any other mail, so it tests what customers will depend on.
+@Tag(name = "Opening")
+@RestController
+@RequestMapping("/api/opening/mail")
+class TestMailController {
+
+    private static final Logger log = LoggerFactory.getLogger(TestMailController.class);
+    private static final String CAUSE = "test-mail";
+
+    private final Mails mails;
+    private final MailQueries queries;
+    private final Providers.Mail provider;
+
+    TestMailController(Mails mails, MailQueries queries, Environment environment) {
+        this.mails = mails;
+        this.queries = queries;
+        this.provider = Providers.of(environment).mail();
+    }
+
+    @Operation(summary = "Get the mail provider and what became of the last test mail")
+    @GetMapping
+    MailTest lastMail() {
+        var newest =
+                queries.list(
+                        new MailQueries.Filter(CAUSE, null, null, null), new Paging(0, 1, null));
+        var last = newest.isEmpty() ? null : newest.getFirst();
+        return new MailTest(provider, last, last != null && queries.isSuppressed(last.id()));
+    }
+
+    @Operation(summary = "Send a test mail")
+    @PostMapping
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    MailTest sendMail(Caller caller, @Valid @RequestBody NewTestMail body) {
+        var id = mails.newId();
+        var to = new Addressee.Address(body.address(), body.language());
+        mails.write(List.of(new Mail(id, CAUSE + "/" + id, null, to, new StaffMail.TestMail())));
+        log.atInfo()
+                .addKeyValue("callerId", caller.id())
+                .addKeyValue("mailId", id)
+                .log("test mail requested");
+        return lastMail();
+    }
+
+    record NewTestMail(
+            @NotBlank @Email @Size(max = 254) String address, @NotNull MailLanguage language) {}
+
+    /// @param last absent if no test mail was requested
+    /// @param bounced whether its address has bounced or complained, which a provider may report
+    ///   after it has accepted the mail
+    record MailTest(Providers.Mail provider, @Nullable MailSummary last, boolean bounced) {}
+}

@@ -1,7 +1,0 @@
-package com.winemall.notification.mail;
-
-/// Renders a mail in its recipient's language.
-public interface EmailWriter {
-
-    Email write(ClaimedMail mail);
-}

@@ -1,4 +1,0 @@
-@NullMarked
-package com.winemall.notification.mail.ses;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+package com.winemall.notification.provider;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.InvalidSetting;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import java.io.UncheckedIOException;
+import java.io.UnsupportedEncodingException;
+
+/// The sender of all mails: the address in `winemall.mail.from`, under the shop's present name. A
+/// name in that setting is ignored, so that a renamed shop does not write under its old one.
+public final class FromAddress {
+
+    private final String address;
+    private final CurrentSettings shop;
+
+    /// @throws InvalidSetting if the address is missing or malformed
+    public FromAddress(MailSettings settings, CurrentSettings shop) {
+        try {
+            this.address = new InternetAddress(settings.requireFrom(), true).getAddress();
+        } catch (AddressException _) {
+            throw new InvalidSetting(
+                    "winemall.mail.from",
+                    "is not an e-mail address",
+                    "Write it like shop@example.com");
+        }
+        this.shop = shop;
+    }
+
+    public String address() {
+        return address;
+    }
+
+    /// Returns the value of the header `From`. Its `toString` is ASCII, with the name quoted or
+    /// encoded as needed (RFC 2047).
+    public InternetAddress withName() {
+        try {
+            return new InternetAddress(address, shop.get().look().name(), UTF_8.name());
+        } catch (UnsupportedEncodingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package com.winemall.notification.provider;
+
+import com.winemall.settings.Providers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.stereotype.Component;
+
+/// Stands in for the mail provider of a shop that has none yet. Mails wait as they do during an
+/// outage, and the console shows the reason with each of them.
+@Component
+@ConditionalOnProperty(name = Providers.MAIL, havingValue = "NONE")
+class MissingEmailGateway implements EmailGateway {
+
+    private static final Logger log = LoggerFactory.getLogger(MissingEmailGateway.class);
+
+    MissingEmailGateway() {
+        log.warn("no mail provider is set up, so no mail is sent; see docs/settings.md");
+    }
+
+    @Override
+    public SendResult send(Email email) {
+        return new SendResult.Postponed("no mail provider is set up");
+    }
+}

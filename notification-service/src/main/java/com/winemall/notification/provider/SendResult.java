@@ -1,0 +1,20 @@
+package com.winemall.notification.provider;
+
+/// What the e-mail provider did with a mail.
+public sealed interface SendResult {
+
+    /// @param messageId the provider's id
+    record Sent(String messageId) implements SendResult {}
+
+    /// Not sent; a later attempt may succeed: a rate limit, an outage.
+    record Postponed(String reason) implements SendResult {}
+
+    /// Not sent; the provider will never accept this mail.
+    record Failed(String reason) implements SendResult {}
+
+    /// Not sent, because the recipient's address does not exist. Later mails to it are suppressed.
+    record Bounced(String reason) implements SendResult {}
+
+    /// The request left, and no answer came: the provider may have sent it.
+    record InDoubt(String reason) implements SendResult {}
+}

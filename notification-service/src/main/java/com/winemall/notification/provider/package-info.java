@@ -1,0 +1,7 @@
+/// Sends one rendered mail through Amazon SES or an SMTP server, and reports what became of it.
+@ApplicationModule(allowedDependencies = {"content", "mail"})
+@NullMarked
+package com.winemall.notification.provider;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

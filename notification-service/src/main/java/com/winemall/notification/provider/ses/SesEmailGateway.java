@@ -1,0 +1,108 @@
+package com.winemall.notification.provider.ses;
+
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.EmailGateway;
+import com.winemall.notification.provider.FromAddress;
+import com.winemall.notification.provider.SendResult;
+import com.winemall.settings.CurrentSettings;
+import java.util.List;
+import java.util.stream.Stream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.sesv2.SesV2Client;
+import software.amazon.awssdk.services.sesv2.model.BadRequestException;
+import software.amazon.awssdk.services.sesv2.model.Body;
+import software.amazon.awssdk.services.sesv2.model.Content;
+import software.amazon.awssdk.services.sesv2.model.Destination;
+import software.amazon.awssdk.services.sesv2.model.EmailContent;
+import software.amazon.awssdk.services.sesv2.model.Message;
+import software.amazon.awssdk.services.sesv2.model.MessageHeader;
+import software.amazon.awssdk.services.sesv2.model.MessageRejectedException;
+import software.amazon.awssdk.services.sesv2.model.MessageTag;
+import software.amazon.awssdk.services.sesv2.model.SendEmailRequest;
+import software.amazon.awssdk.services.sesv2.model.SesV2Exception;
+
+/// Amazon SES, API version 2.
+class SesEmailGateway implements EmailGateway {
+
+    private static final String UTF_8 = "UTF-8";
+
+    private final SesV2Client ses;
+    private final SesSettings settings;
+    private final FromAddress from;
+    private final CurrentSettings shop;
+
+    SesEmailGateway(
+            SesV2Client ses, SesSettings settings, MailSettings mails, CurrentSettings shop) {
+        this.ses = ses;
+        this.settings = settings;
+        this.from = new FromAddress(mails, shop);
+        this.shop = shop;
+    }
+
+    @Override
+    public SendResult send(Email email) {
+        var transmission = new Transmission();
+        try {
+            var response = transmission.observe(() -> ses.sendEmail(request(email)));
+            return new SendResult.Sent(response.messageId());
+        } catch (MessageRejectedException | BadRequestException e) {
+            return new SendResult.Failed(reason(e, email));
+        } catch (SesV2Exception e) {
+            // Other errors concern the account or are temporary, so the mail itself may succeed
+            // later.
+            return new SendResult.Postponed(reason(e, email));
+        } catch (SdkException e) {
+            return transmission.hasStarted()
+                    ? new SendResult.InDoubt(reason(e, email))
+                    : new SendResult.Postponed(reason(e, email));
+        }
+    }
+
+    private SendEmailRequest request(Email email) {
+        var mailId = email.mail().toString();
+        var body = Body.builder().text(utf8(email.text())).html(utf8(email.html())).build();
+        var message =
+                Message.builder()
+                        .subject(utf8(email.subject()))
+                        .body(body)
+                        .headers(headers(email))
+                        .build();
+        return SendEmailRequest.builder()
+                .fromEmailAddress(from.withName().toString())
+                .replyToAddresses(Stream.ofNullable(shop.get().merchant().email()).toList())
+                .destination(Destination.builder().toAddresses(email.to()).build())
+                .content(EmailContent.builder().simple(message).build())
+                .emailTags(tag("mail-id", mailId), tag("kind", email.kind().name()))
+                .configurationSetName(settings.configurationSet())
+                .build();
+    }
+
+    private static List<MessageHeader> headers(Email email) {
+        return email.headers().entrySet().stream()
+                .map(it -> header(it.getKey(), it.getValue()))
+                .toList();
+    }
+
+    private static MessageHeader header(String name, String value) {
+        return MessageHeader.builder().name(name).value(value).build();
+    }
+
+    private static MessageTag tag(String name, String value) {
+        return MessageTag.builder().name(name).value(value).build();
+    }
+
+    private static Content utf8(String text) {
+        return Content.builder().data(text).charset(UTF_8).build();
+    }
+
+    private static String reason(SdkException e, Email email) {
+        var message =
+                e instanceof SesV2Exception answer && answer.awsErrorDetails() != null
+                        ? answer.awsErrorDetails().errorCode()
+                                + ": "
+                                + answer.awsErrorDetails().errorMessage()
+                        : e.getClass().getSimpleName() + ": " + e.getMessage();
+        return email.reason(message);
+    }
+}

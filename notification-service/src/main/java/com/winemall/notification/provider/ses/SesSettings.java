@@ -1,0 +1,49 @@
+package com.winemall.notification.provider.ses;
+
+import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.Providers;
+import jakarta.validation.constraints.NotBlank;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.validation.annotation.Validated;
+
+/// @param endpoint instead of the region's own: a VPC endpoint, or the simulator
+/// @param accessKey without it, credentials come from AWS's default chain: environment, profile,
+///   container or instance role
+/// @param configurationSet reports deliveries, bounces and complaints
+@Validated
+@ConfigurationProperties("winemall.mail.ses")
+record SesSettings(
+        @Nullable URI endpoint,
+        @NotBlank String region,
+        @Nullable String accessKey,
+        @Nullable String secretKey,
+        @Nullable String configurationSet) {
+
+    SesSettings {
+        if ((accessKey == null) != (secretKey == null)) {
+            throw new IllegalArgumentException(
+                    "winemall.mail.ses.access-key and secret-key have to be set together");
+        }
+    }
+
+    /// Keeps a real shop from sending its mails to the simulator, and a trial from sending them to
+    /// Amazon. Amazon's endpoints all use HTTPS.
+    ///
+    /// @throws InvalidSetting if the endpoint does not fit the provider
+    void checkEndpoint(boolean isSimulator) {
+        if (isSimulator && endpoint == null) {
+            throw new InvalidSetting(
+                    "winemall.mail.ses.endpoint",
+                    "is not set",
+                    "Set it to the simulator's address");
+        }
+        if (!isSimulator && endpoint != null && !"https".equals(endpoint.getScheme())) {
+            throw new InvalidSetting(
+                    "winemall.mail.ses.endpoint",
+                    "does not use HTTPS, so it is not one of Amazon's",
+                    "Remove it, or set " + Providers.MAIL + "=SIMULATOR to try the shop out");
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package com.winemall.notification.provider.ses;
+
+import org.jspecify.annotations.NullMarked;

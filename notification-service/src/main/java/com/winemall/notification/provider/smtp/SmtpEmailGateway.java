@@ -1,0 +1,170 @@
+package com.winemall.notification.provider.smtp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.EmailGateway;
+import com.winemall.notification.provider.FromAddress;
+import com.winemall.notification.provider.SendResult;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.Providers;
+import com.winemall.starter.FreshIds;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMultipart;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.mail.MailSendException;
+import org.springframework.mail.javamail.JavaMailSenderImpl;
+import org.springframework.stereotype.Component;
+
+/// Sends each mail over a connection of its own.
+///
+/// A server takes a mail over only at the dot that ends its text (RFC 5321, section 4.1.1.4). A
+/// mail that fails before that dot was certainly not sent. After the dot, it is in doubt until the
+/// server has answered.
+@Component
+@ConditionalOnProperty(name = Providers.MAIL, havingValue = "SMTP")
+class SmtpEmailGateway implements EmailGateway {
+
+    private final FromAddress from;
+    private final CurrentSettings shop;
+    private final String domain;
+    private final Duration timeout;
+    private final FreshIds ids;
+    private final JavaMailSenderImpl sender = new JavaMailSenderImpl();
+
+    /// @throws InvalidSetting if a setting is missing or not safe
+    SmtpEmailGateway(
+            SmtpSettings settings,
+            MailSettings mails,
+            CurrentSettings shop,
+            SslBundles bundles,
+            FreshIds ids) {
+        this.from = new FromAddress(mails, shop);
+        this.shop = shop;
+        this.domain = from.address().substring(from.address().lastIndexOf('@') + 1);
+        this.timeout = mails.sendTimeout();
+        this.ids = ids;
+        configure(settings, bundles);
+    }
+
+    private void configure(SmtpSettings settings, SslBundles bundles) {
+        sender.setHost(settings.requireHost());
+        sender.setPort(settings.port());
+        if (!settings.username().isEmpty()) {
+            sender.setUsername(settings.username());
+            sender.setPassword(settings.requirePassword());
+        }
+        var properties = sender.getJavaMailProperties();
+        switch (settings.securityOrDefault()) {
+            case STARTTLS -> properties.put("mail.smtp.starttls.required", "true");
+            case TLS -> properties.put("mail.smtp.ssl.enable", "true");
+            case NONE -> {}
+        }
+        properties.put("mail.smtp.ssl.checkserveridentity", "true");
+        if (!settings.sslBundle().isEmpty()) {
+            var context = bundles.getBundle(settings.sslBundle()).createSslContext();
+            properties.put("mail.smtp.ssl.socketFactory", context.getSocketFactory());
+            properties.put("mail.smtp.socketFactory.fallback", "false");
+        }
+        // Otherwise the greeting would name the container, after a lookup that can take seconds.
+        properties.put("mail.smtp.localhost", domain);
+        properties.put("mail.from", from.address());
+        // Once the mail is accepted, a server that is slow to say goodbye must not put it in doubt.
+        properties.put("mail.smtp.quitwait", "false");
+    }
+
+    /// Jakarta Mail's timeouts apply to each read, not to the whole dialogue. So the dialogue runs
+    /// on a virtual thread, whose socket is closed if the thread is interrupted at the deadline.
+    @Override
+    public SendResult send(Email email) {
+        var message = new ObservedMessage(sender.getSession());
+        var dialogue = new FutureTask<>(() -> transmit(email, message));
+        Thread.ofVirtual().name("smtp").start(dialogue);
+        try {
+            return dialogue.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            return unsent(email, message, e);
+        } catch (TimeoutException _) {
+            return unanswered(
+                    message, "the mail server did not answer within " + timeout.toMillis() + " ms");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return unanswered(message, "the service was stopped");
+        } finally {
+            dialogue.cancel(true);
+        }
+    }
+
+    private SendResult transmit(Email email, ObservedMessage message) throws MessagingException {
+        try {
+            message.setRecipient(Message.RecipientType.TO, new InternetAddress(email.to(), true));
+        } catch (AddressException e) {
+            return new SendResult.Failed(email.reason("invalid address: " + e.getMessage()));
+        }
+        // A mail that an operator sends again gets a new id, because mailboxes drop duplicates.
+        var messageId = "<" + ids.next() + "@" + domain + ">";
+        message.setHeader("Message-ID", messageId);
+        compose(email, message);
+        try {
+            sender.send(message);
+        } catch (MailSendException e) {
+            var failure = e.getFailedMessages().get(message);
+            // Without a failure, the mail was accepted, and only closing the connection went wrong.
+            if (failure != null) {
+                return unsent(email, message, failure);
+            }
+        }
+        return new SendResult.Sent(messageId);
+    }
+
+    private void compose(Email email, ObservedMessage message) throws MessagingException {
+        message.setFrom(from.withName());
+        var replyTo = shop.get().merchant().email();
+        if (replyTo != null) {
+            message.setReplyTo(InternetAddress.parse(replyTo));
+        }
+        message.setSubject(email.subject(), UTF_8.name());
+        for (var header : email.headers().entrySet()) {
+            message.setHeader(header.getKey(), header.getValue());
+        }
+        message.setContent(
+                new MimeMultipart(
+                        "alternative", part(email.text(), "plain"), part(email.html(), "html")));
+    }
+
+    private static MimeBodyPart part(String text, String subtype) throws MessagingException {
+        var part = new MimeBodyPart();
+        part.setText(text, UTF_8.name(), subtype);
+        return part;
+    }
+
+    private static SendResult unsent(Email email, ObservedMessage message, Exception failure) {
+        return SmtpRefusal.of(failure)
+                .map(refusal -> refusal.result(email))
+                .orElseGet(() -> unanswered(message, email.reason(describe(failure))));
+    }
+
+    private static SendResult unanswered(ObservedMessage message, String reason) {
+        return message.withdraw()
+                ? new SendResult.Postponed(reason)
+                : new SendResult.InDoubt(reason);
+    }
+
+    private static String describe(Exception failure) {
+        var cause = NestedExceptionUtils.getMostSpecificCause(failure);
+        return (cause.getClass().getSimpleName() + ": " + cause.getMessage()).strip();
+    }
+}

@@ -1,0 +1,59 @@
+package com.winemall.notification.provider.smtp;
+
+import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.secret.Secret;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// @param host of the mail server; if it is set, mails are sent by SMTP
+/// @param security by default `TLS` on port 465, and `STARTTLS` on any other
+/// @param username empty if the server needs no login
+/// @param sslBundle the name of one of Spring's SSL bundles, for a server whose CA the JVM does not
+///   know
+@ConfigurationProperties("winemall.mail.smtp")
+record SmtpSettings(
+        @Nullable String host,
+        @DefaultValue("587") int port,
+        @Nullable Security security,
+        @DefaultValue("") String username,
+        @Nullable Secret password,
+        @DefaultValue("") String sslBundle) {
+
+    private static final int TLS_PORT = 465;
+
+    enum Security {
+        /// The connection begins unencrypted, and has to be encrypted before anything is sent.
+        STARTTLS,
+        /// The connection is encrypted from its start.
+        TLS,
+        /// Nothing is encrypted. This is for a relay in the shop's own network.
+        NONE
+    }
+
+    Security securityOrDefault() {
+        if (security != null) {
+            return security;
+        }
+        return port == TLS_PORT ? Security.TLS : Security.STARTTLS;
+    }
+
+    String requireHost() {
+        return InvalidSetting.require(
+                "winemall.mail.smtp.host", host, "Set it to the name of your mail server");
+    }
+
+    /// @throws InvalidSetting if it is missing, or would be sent unencrypted
+    String requirePassword() {
+        if (security == Security.NONE) {
+            throw new InvalidSetting(
+                    "winemall.mail.smtp.security",
+                    "is NONE, so the password would be sent unencrypted",
+                    "Use STARTTLS or TLS, or remove winemall.mail.smtp.username");
+        }
+        return InvalidSetting.require(
+                "winemall.mail.smtp.password",
+                Secret.valueOf(password),
+                "Set it, or remove winemall.mail.smtp.username");
+    }
+}

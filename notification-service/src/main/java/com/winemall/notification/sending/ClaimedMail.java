@@ -1,0 +1,33 @@
+package com.winemall.notification.sending;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.mail.MailId;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A mail that only this instance may send until its lease ends.
+///
+/// @param claim identifies this lease. Once another instance has claimed the mail, the old claim
+///   can no longer change it
+/// @param customer absent for staff
+/// @param content the JSON of a [MailContent]
+/// @param attempts including this one
+/// @param sendIn how long to wait after the claim before sending, to keep to the configured rate
+public record ClaimedMail(
+        MailId id,
+        UUID claim,
+        MailKind kind,
+        String cause,
+        @Nullable CustomerId customer,
+        Recipient recipient,
+        String content,
+        int attempts,
+        Duration sendIn) {
+
+    public ClaimedMail withContent(String other) {
+        return new ClaimedMail(
+                id, claim, kind, cause, customer, recipient, other, attempts, sendIn);
+    }
+}

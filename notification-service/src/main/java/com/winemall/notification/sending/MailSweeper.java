@@ -1,0 +1,52 @@
+package com.winemall.notification.sending;
+
+import com.winemall.notification.mail.MailStatus;
+import com.winemall.notification.mail.Mails;
+import com.winemall.starter.timer.DueRows;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Every 5 seconds: finds mails in doubt and mails whose address is known by now, and deletes
+/// settled causes that are old.
+@Component
+class MailSweeper implements DueRows {
+
+    private static final Logger log = LoggerFactory.getLogger(MailSweeper.class);
+
+    private final Mails mails;
+    private final MailClaims claims;
+    private final MailMetrics metrics;
+
+    MailSweeper(Mails mails, MailClaims claims, MailMetrics metrics) {
+        this.mails = mails;
+        this.claims = claims;
+        this.metrics = metrics;
+    }
+
+    @Override
+    public String timerName() {
+        return "mail-sweeper";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(5);
+    }
+
+    @Override
+    public int handleDue(int max) {
+        for (var mail : claims.findInDoubt()) {
+            metrics.count(MailStatus.IN_DOUBT, mail.kind());
+            log.atWarn()
+                    .addKeyValue("mailId", mail.id())
+                    .addKeyValue("kind", mail.kind())
+                    .log(
+                            "mail in doubt: the sending instance crashed during the call to the provider");
+        }
+        mails.releaseOverlooked();
+        mails.deleteSettledCauses();
+        return 0;
+    }
+}

@@ -1,0 +1,22 @@
+package com.winemall.notification.sending;
+
+import com.winemall.notification.mail.MailLanguage;
+import org.jspecify.annotations.Nullable;
+
+/// The recipient as known when the mail is sent.
+///
+/// @param name absent for staff
+/// @param unsubscribeToken absent unless the recipient is a customer who consents to advertising
+/// @param unclaimed whether the recipient has yet to claim an imported account
+public record Recipient(
+        String address,
+        @Nullable String name,
+        MailLanguage language,
+        @Nullable String unsubscribeToken,
+        boolean unclaimed) {
+
+    /// A recipient who can log in, or has no account, and does not consent to advertising.
+    public Recipient(String address, @Nullable String name, MailLanguage language) {
+        this(address, name, language, null, false);
+    }
+}

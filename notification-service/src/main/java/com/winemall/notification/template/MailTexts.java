@@ -1,0 +1,22 @@
+package com.winemall.notification.template;
+
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.mail.MailLanguage;
+import org.jspecify.annotations.Nullable;
+
+/// Renders mails for an operator to read.
+public interface MailTexts {
+
+    /// Leaves out everything that would let the operator act for the recipient: the tokens of
+    /// links, the code for picking up an order, and the link that ends restock notices.
+    ///
+    /// @param content the JSON of a [MailContent]
+    /// @param name of the recipient
+    String read(MailKind kind, String content, @Nullable String name, MailLanguage language);
+
+    /// Renders a mail that is not addressed to any customer yet.
+    MailPreview preview(MailContent content, MailLanguage language);
+
+    record MailPreview(String subject, String text, String html) {}
+}

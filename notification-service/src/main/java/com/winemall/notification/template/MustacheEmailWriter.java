@@ -1,0 +1,198 @@
+package com.winemall.notification.template;
+
+import static java.util.regex.Pattern.CASE_INSENSITIVE;
+
+import com.samskivert.mustache.Template;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.sending.EmailWriter;
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.ConsumerLaw;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Merchant;
+import com.winemall.settings.Palette;
+import com.winemall.settings.ShopSettings;
+import com.winemall.settings.ShopUrl;
+import java.io.StringWriter;
+import java.net.URI;
+import java.text.Normalizer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Renders mails with Mustache. The variables are the components of the mail's [MailContent] and of
+/// [Context].
+@Component
+class MustacheEmailWriter implements EmailWriter, MailTexts {
+
+    /// Components of [MailContent] that only the recipient may know.
+    private static final Set<String> SECRETS = Set.of("token", "code");
+
+    private static final String MASK = "…";
+
+    /// Names of wines and campaigns must not add lines to the subject.
+    private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}+");
+
+    private static final Pattern LINK =
+            Pattern.compile(
+                    "[/\\\\:@]|www|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]",
+                    CASE_INSENSITIVE);
+
+    private final Supplier<Map<MailLanguage, MailTemplates>> templates;
+    private final JsonMapper json = JsonMapper.builder().build();
+    private final URI shop;
+    private final CurrentSettings settings;
+    private final UnsubscribeLinks links;
+
+    MustacheEmailWriter(ShopUrl url, CurrentSettings settings, UnsubscribeLinks links) {
+        this.templates = settings.derive(MustacheEmailWriter::compile);
+        this.shop = url.base();
+        this.settings = settings;
+        this.links = links;
+        // A missing template stops the start instead of the first mail.
+        var _ = templates.get();
+    }
+
+    private static Map<MailLanguage, MailTemplates> compile(ShopSettings settings) {
+        var templates = new EnumMap<MailLanguage, MailTemplates>(MailLanguage.class);
+        for (var language : MailLanguage.values()) {
+            templates.put(
+                    language, new MailTemplates(language, settings.zone(), settings.currency()));
+        }
+        return templates;
+    }
+
+    @Override
+    public Email write(ClaimedMail mail) {
+        var recipient = mail.recipient();
+        MailContent content = json.readValue(mail.content(), mail.kind().contentType());
+        var unsubscribe = unsubscribeLink(mail, content);
+        var context = context(recipient.name(), recipient.address(), unsubscribe, claimLink(mail));
+        var template =
+                Objects.requireNonNull(templates.get().get(recipient.language())).of(mail.kind());
+        return new Email(
+                mail.id(),
+                mail.kind(),
+                recipient.address(),
+                subject(template, content, context),
+                render(template.text(), content, context),
+                render(template.html(), content, context),
+                unsubscribe);
+    }
+
+    @Override
+    public String read(
+            MailKind kind, String content, @Nullable String name, MailLanguage language) {
+        var masked = (ObjectNode) json.readTree(content);
+        SECRETS.stream().filter(masked::has).forEach(secret -> masked.put(secret, MASK));
+        return render(
+                Objects.requireNonNull(templates.get().get(language)).of(kind).text(),
+                json.treeToValue(masked, kind.contentType()),
+                context(name, null, null, null));
+    }
+
+    @Override
+    public MailPreview preview(MailContent content, MailLanguage language) {
+        var template = Objects.requireNonNull(templates.get().get(language)).of(content.kind());
+        var context = context(null, null, null, null);
+        return new MailPreview(
+                subject(template, content, context),
+                render(template.text(), content, context),
+                render(template.html(), content, context));
+    }
+
+    private static String subject(
+            MailTemplates.MailTemplate template, MailContent content, Context context) {
+        return CONTROL_CHARACTERS
+                .matcher(render(template.subject(), content, context))
+                .replaceAll(" ")
+                .strip();
+    }
+
+    private @Nullable URI unsubscribeLink(ClaimedMail mail, MailContent content) {
+        if (content instanceof NoticeMail.Restock restock && mail.customer() != null) {
+            return links.to(mail.customer(), restock.productId());
+        }
+        if (content instanceof NoticeMail.ReleaseReminder reminder
+                && !reminder.requested()
+                && mail.customer() != null) {
+            return links.to(mail.customer(), reminder.wine().productId());
+        }
+        return content instanceof MailContent.NeedsConsent
+                ? links.fromAdvertising(mail.recipient())
+                : null;
+    }
+
+    /// Offers are often forwarded, so this link does not open the account. Its page sends a link
+    /// that does to the customer's own address.
+    private @Nullable URI claimLink(ClaimedMail mail) {
+        return mail.recipient().unclaimed()
+                ? URI.create(shop + "/claim?customer=" + mail.customer())
+                : null;
+    }
+
+    private Context context(
+            @Nullable String name,
+            @Nullable String sentTo,
+            @Nullable URI unsubscribe,
+            @Nullable URI claim) {
+        var now = settings.get();
+        return new Context(
+                nameWithoutLink(name),
+                sentTo,
+                shop,
+                now.look().name(),
+                now.look().logoPath(),
+                now.look().palette().light(),
+                now.merchant(),
+                now.law(),
+                now.age().adultCheck() != AdultsOnly.ACCESS,
+                unsubscribe,
+                claim);
+    }
+
+    /// Null if mail programs could turn the name into a link: people choose their names themselves,
+    /// and may have signed up with another person's address.
+    private static @Nullable String nameWithoutLink(@Nullable String name) {
+        return name == null || LINK.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC)).find()
+                ? null
+                : name;
+    }
+
+    private static String render(Template template, MailContent content, Context context) {
+        var text = new StringWriter();
+        template.execute(content, context, text);
+        return text.toString();
+    }
+
+    /// @param sentTo null when the mail is rendered for an operator to read
+    /// @param shopName a Korean particle depends on the last letter of the word before it, so only
+    ///   `의`, `에` and `에서`, which have one form, may follow this name
+    /// @param logo its path; null if the shop has none
+    /// @param claim where to claim an imported account; the layout and the footer show it
+    /// @param showsWines false if only adults may see the wines. A mail program cannot log in, so
+    ///   it could not load their pictures
+    private record Context(
+            @Nullable String addressee,
+            @Nullable String sentTo,
+            URI shop,
+            String shopName,
+            @Nullable String logo,
+            Palette.Shades colours,
+            Merchant merchant,
+            ConsumerLaw law,
+            boolean showsWines,
+            @Nullable URI unsubscribe,
+            @Nullable URI claim) {}
+}

@@ -1,0 +1,266 @@
+package com.winemall.notification.provider.smtp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.f4b6a3.uuid.UuidCreator;
+import com.winemall.embedded.FreePorts;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.mail.MailId;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.SendResult;
+import com.winemall.notification.provider.smtp.SmtpRefusal.Step;
+import com.winemall.notification.provider.smtp.SmtpSettings.Security;
+import com.winemall.settings.Look;
+import com.winemall.starter.secret.Secret;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
+import jakarta.mail.internet.InternetAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundle;
+
+class SmtpEmailGatewayTest {
+
+    private static final String BUNDLE = "mail";
+    private static final String PATIENT = "20s";
+    private static final Email EMAIL =
+            new Email(
+                    new MailId(UuidCreator.getTimeOrderedEpoch()),
+                    MailKind.RESTOCK,
+                    "author@example.com",
+                    "와인이 다시 입고되었습니다",
+                    "Château Test is back.\r\n.\r\n감사합니다",
+                    "<p>Château Test is back.</p>",
+                    URI.create("https://shop.winemall.test/unsubscribe?token=1"));
+
+    private static SslBundle certificate;
+
+    @AutoClose private SmtpServer server;
+
+    @BeforeAll
+    static void makeCertificate(@TempDir Path directory) throws IOException, InterruptedException {
+        certificate = SmtpServer.certificate(directory);
+    }
+
+    @Test
+    void a_mail_arrives_after_starttls_and_a_login() throws MessagingException, IOException {
+        server = withStartTls();
+
+        var result =
+                gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+                        .send(EMAIL);
+
+        assertThat(server.received()).hasSize(1);
+        var mail = server.received().getFirst();
+        assertThat(result).isEqualTo(new SendResult.Sent(mail.getMessageID()));
+        assertThat(mail.getHeader("From", null)).isASCII().endsWith("<no-reply@winemall.test>");
+        assertThat(((InternetAddress) mail.getFrom()[0]).getPersonal()).isEqualTo("와인 가게");
+        assertThat(mail.getHeader("Reply-To")).containsExactly("shop@winemall.test");
+        assertThat(mail.getHeader("To")).containsExactly(EMAIL.to());
+        assertThat(mail.getSubject()).isEqualTo(EMAIL.subject());
+        assertThat(mail.getSentDate()).isNotNull();
+        assertThat(mail.getHeader("X-WineMall-Mail-Id")).containsExactly(EMAIL.mail().toString());
+        assertThat(mail.getHeader("List-Unsubscribe"))
+                .containsExactly("<" + EMAIL.unsubscribe() + ">");
+        assertThat(mail.getHeader("List-Unsubscribe-Post"))
+                .containsExactly("List-Unsubscribe=One-Click");
+        assertThat(mail.getContentType()).startsWith("multipart/alternative");
+        var parts = (Multipart) mail.getContent();
+        assertThat(parts.getBodyPart(0).getContent()).isEqualTo(EMAIL.text());
+        assertThat(parts.getBodyPart(1).getContentType()).startsWith("text/html");
+        assertThat(parts.getBodyPart(1).getContent()).isEqualTo(EMAIL.html());
+    }
+
+    @Test
+    void a_mail_arrives_over_a_connection_that_is_encrypted_from_its_start() {
+        var sockets = certificate.createSslContext().getServerSocketFactory();
+        server =
+                new SmtpServer(it ->
+                        it.serverSocketFactory(sockets)
+                                .requireAuth()
+                                .showAuthCapabilitiesBeforeSTARTTLS(true));
+
+        var result =
+                gateway(loggingIn("localhost", Security.TLS, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+                        .send(EMAIL);
+
+        assertThat(result).isInstanceOf(SendResult.Sent.class);
+        assertThat(server.received()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost, wrong,                    mail, AuthenticationFailedException",
+        "localhost, the password of the shop, '',   certification path",
+        "127.0.0.1, the password of the shop, mail, 127.0.0.1"
+    })
+    void a_mail_waits_if_the_password_is_wrong_or_the_certificate_is_not_valid(
+            String host, String password, String bundle, String reason) {
+        server = withStartTls();
+
+        var result = gateway(loggingIn(host, null, password, bundle), PATIENT).send(EMAIL);
+
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        SendResult.Postponed.class,
+                        it -> assertThat(it.reason()).contains(reason).doesNotContain(password));
+        assertThat(server.received()).isEmpty();
+    }
+
+    @Test
+    void nothing_is_sent_to_a_server_that_does_not_offer_starttls() {
+        server = new SmtpServer(it -> it.hideTLS());
+
+        var result =
+                gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+                        .send(EMAIL);
+
+        assertThat(result).isInstanceOf(SendResult.Postponed.class).asString().contains("STARTTLS");
+        assertThat(server.received()).isEmpty();
+    }
+
+    @Test
+    void a_mail_waits_while_the_server_is_down() {
+        var result = gateway(relay(FreePorts.one()), PATIENT).send(EMAIL);
+
+        assertThat(result).isInstanceOf(SendResult.Postponed.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SENDER,    451, 4.3.0 Try again later,                                  Postponed",
+        "SENDER,    550, 5.1.0 Sender rejected,                                  Postponed",
+        "RECIPIENT, 450, 4.2.0 Greylisted,                                       Postponed",
+        "RECIPIENT, 554, 5.7.1 <author@example.com>: Relay access denied,        Postponed",
+        "RECIPIENT, 553, 5.7.1 Sender address rejected: not owned by user,       Postponed",
+        "RECIPIENT, 550, relay not permitted,                                    Postponed",
+        "RECIPIENT, 550, 5.1.1 <author@example.com>: User unknown in relay table, Bounced",
+        "RECIPIENT, 550, No mailbox author@example.com,                          Bounced",
+        "RECIPIENT, 552, 5.2.2 Mailbox full,                                     Failed",
+        "TEXT,      451, 4.3.0 Queue file write error,                           Postponed",
+        "TEXT,      550, Message refused,                                        Failed",
+        "TEXT,      550, 5.1.1 User unknown,                                     Bounced"
+    })
+    void a_refusal_is_retried_unless_it_is_about_this_mail_or_its_recipient(
+            Step step, int code, String text, String outcome) {
+        server = new SmtpServer(it -> it);
+        server.refuse(step, code, text);
+
+        var result = gateway(relay(server.port()), PATIENT).send(EMAIL);
+
+        assertThat(result)
+                .hasToString(
+                        "%s[reason=%d %s]"
+                                .formatted(outcome, code, text.replace(EMAIL.to(), "<recipient>")));
+    }
+
+    @Test
+    void a_mail_is_in_doubt_if_the_server_has_its_text_and_does_not_answer()
+            throws InterruptedException {
+        server = new SmtpServer(it -> it);
+        server.keepSilent(Step.TEXT);
+
+        var result = sendAndGiveUp();
+
+        assertThat(server.received()).hasSize(1);
+        assertThat(result).isInstanceOf(SendResult.InDoubt.class);
+    }
+
+    @Test
+    void a_mail_that_was_postponed_is_not_sent_when_the_server_answers_late()
+            throws InterruptedException {
+        server = new SmtpServer(it -> it);
+        server.keepSilent(Step.RECIPIENT);
+
+        var result = sendAndGiveUp();
+        server.speakAgain();
+
+        assertThat(result).isInstanceOf(SendResult.Postponed.class);
+        assertThat(server.received()).isEmpty();
+    }
+
+    @Test
+    void a_server_that_never_greets_is_given_up_at_the_deadline() throws IOException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var result = gateway(relay(silent.getLocalPort()), "100ms").send(EMAIL);
+
+            assertThat(result)
+                    .isEqualTo(
+                            new SendResult.Postponed(
+                                    "the mail server did not answer within 100 ms"));
+        }
+    }
+
+    @Test
+    void a_password_is_never_sent_unencrypted() {
+        var settings =
+                new SmtpSettings(
+                        "localhost", 25, Security.NONE, "shop", new Secret("password"), "");
+
+        assertThatThrownBy(() -> gateway(settings, PATIENT))
+                .hasMessageStartingWith("winemall.mail.smtp.security is NONE");
+    }
+
+    @Test
+    void the_port_decides_how_the_connection_is_encrypted() {
+        assertThat(new SmtpSettings("host", 465, null, "", null, "").securityOrDefault())
+                .isEqualTo(Security.TLS);
+        assertThat(new SmtpSettings("host", 587, null, "", null, "").securityOrDefault())
+                .isEqualTo(Security.STARTTLS);
+    }
+
+    /// Ends the wait for the silent server by an interrupt, which has the effect of the deadline.
+    private SendResult sendAndGiveUp() throws InterruptedException {
+        var result = new CompletableFuture<SendResult>();
+        var gateway = gateway(relay(server.port()), PATIENT);
+        var sending = Thread.ofVirtual().start(() -> result.complete(gateway.send(EMAIL)));
+        server.awaitSilence();
+        sending.interrupt();
+        return result.orTimeout(10, TimeUnit.SECONDS).join();
+    }
+
+    private static SmtpServer withStartTls() {
+        return new SmtpServer(it ->
+                it.startTlsSocketFactory(certificate.createSslContext())
+                        .requireTLS()
+                        .requireAuth());
+    }
+
+    private SmtpSettings loggingIn(String host, Security security, String password, String bundle) {
+        return new SmtpSettings(
+                host, server.port(), security, SmtpServer.USERNAME, new Secret(password), bundle);
+    }
+
+    private static SmtpSettings relay(int port) {
+        return new SmtpSettings("localhost", port, Security.NONE, "", null, "");
+    }
+
+    private static SmtpEmailGateway gateway(SmtpSettings settings, String timeout) {
+        return new SmtpEmailGateway(
+                settings,
+                TestSettings.with(
+                        Map.of(
+                                "from",
+                                "Old Name <no-reply@winemall.test>",
+                                "send-timeout",
+                                timeout)),
+                () -> TestSettings.KOREAN_SHOP.with(new Look("와인 가게", null, null, null, null)),
+                new DefaultSslBundleRegistry(BUNDLE, certificate),
+                UuidCreator::getTimeOrderedEpoch);
+    }
+}

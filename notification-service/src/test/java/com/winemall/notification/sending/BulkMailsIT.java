@@ -1,0 +1,218 @@
+package com.winemall.notification.sending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.FulfilmentMail;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailDatabase;
+import com.winemall.notification.mail.MailPriority;
+import com.winemall.notification.mail.MailStatus;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.template.TestEmails;
+import com.winemall.test.NeedsBackends;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The order in which mails are sent, and how many of them one customer can cause.
+@NeedsBackends
+@Tag("slow")
+class BulkMailsIT {
+
+    private static final LocalizedText TEXT = LocalizedText.of("News", null);
+    private static final NoticeMail.ShownWine WINE =
+            new NoticeMail.ShownWine(new ProductId(UUID.randomUUID()), TEXT, new Amount(1), null);
+    private static final MailContent ANNOUNCEMENT =
+            new NoticeMail.Announcement(TEXT, TEXT, List.of(WINE), null, false);
+    private static final MailContent REMINDER =
+            new NoticeMail.ReleaseReminder(
+                    new SaleId(UUID.randomUUID()),
+                    WINE,
+                    SomeMails.DUE,
+                    null,
+                    null,
+                    false,
+                    false,
+                    true);
+
+    private final MailDatabase database = MailDatabase.empty();
+
+    /// The count of mails is checked instead of a time, so that a slow machine changes nothing. At
+    /// most a second's worth of slots is assigned before the mail about the order is claimed.
+    @Test
+    void ten_thousand_announcements_delay_no_mail_about_an_order() {
+        announceTo(10_000);
+        var buyer = database.customer("en");
+        var gateway = new TestEmailGateway();
+
+        try (var _ =
+                TestSender.start(
+                        database, gateway, TestSettings.with(Map.of("per-second", "14")))) {
+            await().until(() -> gateway.received().size() >= 3);
+            var order = SomeMails.mailTo(buyer);
+            database.write(List.of(order));
+            int before = gateway.received().size();
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> database.summary(order).status() == MailStatus.SENT);
+
+            var kinds = gateway.received().stream().map(it -> it.email().kind()).toList();
+            assertThat(kinds.indexOf(MailKind.ORDER_ACCEPTED) - before).isLessThanOrEqualTo(14);
+            assertThat(database.count(MailStatus.PENDING)).isGreaterThan(9_000);
+        }
+    }
+
+    @Test
+    void a_reminder_of_a_release_goes_after_the_mails_about_orders_and_before_announcements() {
+        announceTo(1);
+        var customer = database.customer("en");
+        database.write(List.of(mail(customer, REMINDER)));
+        database.write(List.of(SomeMails.mailTo(customer)));
+
+        assertThat(
+                        List.of(claim(1), claim(1), claim(1)).stream()
+                                .flatMap(List::stream)
+                                .map(ClaimedMail::kind))
+                .containsExactly(
+                        MailKind.ORDER_ACCEPTED, MailKind.RELEASE_REMINDER, MailKind.ANNOUNCEMENT);
+    }
+
+    @Test
+    void a_customer_who_unsubscribes_while_the_announcement_waits_does_not_get_it() {
+        var customers = announceTo(2);
+        database.jdbc
+                .sql("update customer set advertising_consent_at = null where id = ?")
+                .param(customers.getFirst().value())
+                .update();
+
+        assertThat(claim(10))
+                .extracting(ClaimedMail::customer)
+                .containsExactly(customers.getLast());
+        assertThat(database.count(MailStatus.WITHDRAWN)).isOne();
+    }
+
+    @Test
+    void a_mailbox_gets_ten_mails_a_day_from_all_its_unconfirmed_accounts() {
+        writeMails(unconfirmed("jane.roe@example.com"), 6);
+        assertThat(claim(50)).hasSize(6);
+        var second = unconfirmed("JaneRoe+wine@example.com");
+
+        writeMails(second, 24);
+
+        assertThat(claim(50)).hasSize(4);
+        assertThat(database.count("status = 'WITHDRAWN' and last_error like '%unconfirmed%'"))
+                .isEqualTo(20);
+        database.jdbc.sql("update mail_allowance set since = now() - interval '25 hours'").update();
+        writeMails(second, 1);
+        assertThat(claim(50)).hasSize(1);
+    }
+
+    @Test
+    void an_unconfirmed_address_always_gets_its_contract_but_nothing_that_the_customer_typed() {
+        var customer = unconfirmed("jane@example.com");
+        var contract =
+                new OrderMail.OrderPaid.Contract(
+                        List.of(), new Amount(0), null, null, true, null, "Own Words 1", null);
+        var paid =
+                new OrderMail.OrderPaid(SomeMails.ORDER, 1, new Amount(1), SomeMails.DUE, contract);
+        var moved = new FulfilmentMail.AddressChanged(SomeMails.ORDER, false, "Own Words 2");
+        database.write(List.of(mail(customer, moved)));
+        writeMails(customer, 15);
+        database.write(List.of(mail(customer, paid)));
+
+        var writer = TestEmails.writer(TestSettings.with(Map.of()));
+        var sent = claim(50).stream().map(writer::write).toList();
+
+        assertThat(sent)
+                .hasSize(MailAllowances.UNCONFIRMED_MAX + 1)
+                .noneMatch(it -> (it.subject() + it.text() + it.html()).contains("Own Words"))
+                .extracting(Email::kind)
+                .contains(MailKind.ADDRESS_CHANGED, MailKind.ORDER_PAID);
+    }
+
+    @Test
+    void a_reminder_does_not_wait_for_mails_to_unconfirmed_addresses() {
+        writeMails(unconfirmed("jane@example.com"), 30);
+
+        database.write(List.of(mail(database.customer("en"), REMINDER)));
+
+        assertThat(claim(1))
+                .extracting(ClaimedMail::kind)
+                .containsExactly(MailKind.RELEASE_REMINDER);
+    }
+
+    @Test
+    void the_mails_beyond_the_share_of_a_customer_go_last_and_are_limited() {
+        var busy = database.customer("en");
+        writeMails(busy, MailPriority.SHARE_PER_HOUR - 5);
+        writeMails(busy, 10);
+        database.write(List.of(mail(database.customer("en"), REMINDER)));
+        announceTo(1);
+
+        assertThat(claim(MailPriority.SHARE_PER_HOUR + 2))
+                .extracting(ClaimedMail::kind)
+                .contains(MailKind.RELEASE_REMINDER, MailKind.ANNOUNCEMENT);
+        assertThat(claim(50)).extracting(ClaimedMail::customer).containsExactly(busy, busy);
+        assertThat(database.count(MailStatus.WITHDRAWN)).isEqualTo(3);
+    }
+
+    private CustomerId unconfirmed(String email) {
+        var customer = database.customer("en");
+        database.jdbc
+                .sql(
+                        "update customer set unconfirmed = true, name = 'Own Words', email = ? where id = ?")
+                .params(email, customer.value())
+                .update();
+        return customer;
+    }
+
+    private void writeMails(CustomerId to, int count) {
+        database.write(Stream.generate(() -> SomeMails.mailTo(to)).limit(count).toList());
+    }
+
+    private List<CustomerId> announceTo(int count) {
+        var customers =
+                database.jdbc
+                        .sql(
+                                """
+                                insert into customer (id, version, email, name, locale, has_left,
+                                                      advertising_consent_at, unsubscribe_token)
+                                select gen_random_uuid(), 1, n || '@example.com', 'Jane', 'en', false, now(), n
+                                from generate_series(1, :count) as n
+                                returning id
+                                """)
+                        .param("count", count)
+                        .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                        .list();
+        database.write(customers.stream().map(it -> mail(it, ANNOUNCEMENT)).toList());
+        return customers;
+    }
+
+    private Mail mail(CustomerId to, MailContent content) {
+        return new Mail(database.mails.newId(), "news", null, new Addressee.Customer(to), content);
+    }
+
+    private List<ClaimedMail> claim(int max) {
+        var claims =
+                TestSender.claims(
+                        database,
+                        TestSettings.with(Map.of("per-second", "1000", "beyond-share-max", "2")));
+        return database.transaction.execute(_ -> claims.claim(max));
+    }
+}

@@ -1,0 +1,134 @@
+package com.winemall.notification.sending;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailDatabase;
+import com.winemall.notification.mail.MailStatus;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.SendResult;
+import com.winemall.test.NeedsBackends;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// The mails about a queue never reach a customer in an order that misleads.
+@NeedsBackends
+class OutdatedMailsIT {
+
+    private final MailDatabase database = MailDatabase.empty();
+    private final MailClaims claims =
+            TestSender.claims(database, TestSettings.with(Map.of("per-second", "1000")));
+    private final CustomerId customer = database.customer("en");
+
+    private final Mail joined = joined("noon/queue/7", customer);
+    private final Mail closed =
+            mail("noon/queue/7", customer, new OfferMail.QueueClosed("Noon", false, null));
+    private final Mail calledOff =
+            mail("noon/queue/0", customer, new OfferMail.EventCalledOff("Noon", "Corked.", null));
+
+    @Test
+    void a_place_that_is_reported_after_the_call_off_is_withdrawn() {
+        database.write(List.of(calledOff));
+        finish(claim(), new SendResult.Sent("1"));
+
+        database.write(List.of(joined));
+
+        assertThat(claim()).isEmpty();
+        assertThat(database.summary(joined).status()).isEqualTo(MailStatus.WITHDRAWN);
+    }
+
+    @Test
+    void only_the_call_off_is_sent_of_the_mails_that_wait_about_its_sale() {
+        var offer =
+                new OfferMail.AllocationOffered(
+                        "Noon", 3, new Amount(1), SomeMails.DUE, null, null, null, null);
+        database.write(List.of(joined, closed, mail("noon/queue/8", customer, offer)));
+        database.write(List.of(calledOff));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(calledOff.id());
+        assertThat(database.count(MailStatus.WITHDRAWN)).isEqualTo(3);
+    }
+
+    @Test
+    void a_call_off_waits_while_the_place_is_being_sent() {
+        database.write(List.of(joined));
+        var underWay = claim();
+        database.write(List.of(calledOff));
+        assertThat(claim()).isEmpty();
+
+        finish(underWay, new SendResult.Sent("1"));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(calledOff.id());
+    }
+
+    @Test
+    void a_place_that_could_not_be_sent_is_not_retried_after_the_end_of_the_queue() {
+        database.write(List.of(joined));
+        var underWay = claim();
+        database.write(List.of(closed));
+        assertThat(claim()).isEmpty();
+
+        finish(underWay, new SendResult.Postponed("not now"));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(closed.id());
+        assertThat(database.summary(joined).status()).isEqualTo(MailStatus.WITHDRAWN);
+    }
+
+    @Test
+    void the_end_of_a_campaign_outdates_the_place_in_its_queue() {
+        var end = mail("spring/queue/9", customer, new OfferMail.QueueClosed("Spring", true, null));
+
+        database.write(List.of(joined("spring/queue/8", customer), end));
+
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(end.id());
+    }
+
+    @Test
+    void a_new_place_of_a_customer_who_was_passed_over_is_sent() {
+        var again = joined("noon/queue/8", customer);
+
+        database.write(List.of(closed, again));
+
+        assertThat(claim())
+                .extracting(ClaimedMail::id)
+                .containsExactlyInAnyOrder(closed.id(), again.id());
+    }
+
+    @Test
+    void a_call_off_leaves_the_mails_of_other_sales_and_other_customers() {
+        var otherSale = joined("evening/queue/7", customer);
+        var otherCustomer = joined("noon/queue/8", database.customer("en"));
+
+        database.write(List.of(calledOff, otherSale, otherCustomer));
+
+        assertThat(claim()).hasSize(3);
+    }
+
+    private Mail joined(String cause, CustomerId to) {
+        return mail(cause, to, new OfferMail.QueueJoined("Noon", 5, "/events/noon", false, null));
+    }
+
+    private Mail mail(String cause, CustomerId to, MailContent content) {
+        return new Mail(database.mails.newId(), cause, null, new Addressee.Customer(to), content);
+    }
+
+    private List<ClaimedMail> claim() {
+        return database.transaction.execute(_ -> claims.claim(100));
+    }
+
+    private void finish(List<ClaimedMail> mails, SendResult result) {
+        claims.startSending(mails);
+        claims.finish(
+                mails.stream()
+                        .map(mail -> new MailClaims.Attempt(mail, "subject", result, Duration.ZERO))
+                        .toList());
+    }
+}

@@ -1,0 +1,110 @@
+package com.winemall.notification.sending;
+
+import com.winemall.notification.mail.MailDatabase;
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.EmailGateway;
+import com.winemall.notification.sending.MailClaims.Attempt;
+import com.winemall.notification.template.TestEmails;
+import com.winemall.starter.commit.GroupCommit;
+import com.winemall.starter.outbox.Rush;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+
+/// The sending part of one instance of the service.
+final class TestSender implements AutoCloseable {
+
+    static {
+        // One line for each mail, and tests send many.
+        LoggingSystem.get(TestSender.class.getClassLoader())
+                .setLogLevel(MailSender.class.getName(), LogLevel.OFF);
+    }
+
+    final MeterRegistry meters = new SimpleMeterRegistry();
+    final Rush rush = new Rush();
+    final List<String> bounced = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final GroupCommit<ClaimedMail, Boolean> starts;
+    private final GroupCommit<Attempt, Boolean> results;
+    private final MailSender sender;
+
+    private TestSender(
+            MailDatabase database,
+            MailClaims mails,
+            EmailWriter writer,
+            EmailGateway gateway,
+            MailSettings settings) {
+        var metrics = new MailMetrics(meters);
+        var sweeper = new MailSweeper(database.mails, mails, metrics);
+        starts = MailCommits.mailStarts(mails);
+        results = MailCommits.mailResults(mails);
+        sender =
+                new MailSender(
+                        mails,
+                        writer,
+                        gateway,
+                        (_, address, _) -> bounced.add(address),
+                        starts,
+                        results,
+                        settings,
+                        metrics,
+                        Clock.systemUTC(),
+                        new Backoff(Duration.ofMillis(10), Duration.ofMillis(40), 4),
+                        rush);
+        starts.start();
+        results.start();
+        sender.start();
+        var _ =
+                timer.scheduleWithFixedDelay(
+                        () ->
+                                database.transaction.executeWithoutResult(_ -> {
+                                    sender.handleDue(sender.batchMax());
+                                    sweeper.handleDue(1);
+                                }),
+                        0,
+                        20,
+                        TimeUnit.MILLISECONDS);
+    }
+
+    static TestSender start(MailDatabase database, EmailGateway gateway, MailSettings settings) {
+        return start(database, claims(database, settings), gateway, settings);
+    }
+
+    static TestSender start(
+            MailDatabase database, MailClaims mails, EmailGateway gateway, MailSettings settings) {
+        return new TestSender(database, mails, TestEmails.writer(settings), gateway, settings);
+    }
+
+    static TestSender start(
+            MailDatabase database,
+            EmailWriter writer,
+            EmailGateway gateway,
+            MailSettings settings) {
+        return new TestSender(database, claims(database, settings), writer, gateway, settings);
+    }
+
+    static MailClaims claims(MailDatabase database, MailSettings settings) {
+        return new MailClaims(database.jdbc, settings, () -> TestSettings.KOREAN_SHOP);
+    }
+
+    double count(String result) {
+        return meters.counter("winemall.mail." + result, "kind", "ORDER_ACCEPTED").count();
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+        sender.stop();
+        results.stop();
+        starts.stop();
+    }
+}

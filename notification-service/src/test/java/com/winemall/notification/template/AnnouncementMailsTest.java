@@ -1,0 +1,235 @@
+package com.winemall.notification.template;
+
+import static com.winemall.notification.mail.SomeMails.DUE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.NoticeMail.AccountLimits;
+import com.winemall.notification.content.NoticeMail.Announcement;
+import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
+import com.winemall.notification.content.NoticeMail.ReleaseReminder;
+import com.winemall.notification.content.NoticeMail.ShownWine;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.sending.Recipient;
+import com.winemall.settings.AdultsOnly;
+import com.winemall.settings.AgeRule;
+import com.winemall.settings.ShopRegion;
+import com.winemall.settings.ShopSettings;
+import java.time.ZoneId;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// The mails that show a wine with its picture: announcements, reminders of releases, and offers.
+class AnnouncementMailsTest {
+
+    private static final String SHOP = TestSettings.SHOP.url();
+    private static final String UNSUBSCRIBE = SHOP + "/api/advertising/unsubscribe?token=a-token";
+    private static final SaleId SALE = new SaleId(new UUID(1, 1));
+    private static final ShownWine BAROLO =
+            new ShownWine(
+                    new ProductId(new UUID(2, 1)),
+                    new LocalizedText("바롤로 2019", "Barolo 2019"),
+                    new Amount(90_000),
+                    null);
+    private static final ShownWine CHABLIS =
+            new ShownWine(
+                    new ProductId(new UUID(2, 2)),
+                    new LocalizedText("샤블리 2022", "Chablis 2022"),
+                    new Amount(240_000),
+                    6);
+    private static final String PICTURE =
+            "src=\"" + SHOP + "/products/" + BAROLO.productId() + "/picture\"";
+    private static final Announcement RELEASE =
+            announcement(
+                    new AnnouncedSale(
+                            SALE,
+                            true,
+                            DUE,
+                            DUE.plusSeconds(3_600),
+                            DUE.plusSeconds(7_200),
+                            new AccountLimits(null, true),
+                            DUE.minusSeconds(300)),
+                    BAROLO);
+
+    private ShopSettings settings = TestSettings.KOREAN_SHOP;
+    private final MustacheEmailWriter writer =
+            new MustacheEmailWriter(
+                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
+
+    @ParameterizedTest
+    @EnumSource
+    void an_announcement_from_korea_follows_the_rules_of_advertising_in_either_language(
+            MailLanguage language) {
+        var email = write(RELEASE, language);
+
+        assertThat(email.subject()).startsWith("(광고) [Test Cellar] ");
+        assertThat(email.headers())
+                .containsEntry("List-Unsubscribe", "<" + UNSUBSCRIBE + ">")
+                .containsEntry("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
+        assertThat(email.text())
+                .contains(
+                        UNSUBSCRIBE, "Unsubscribe", "수신 거부", "02-123-4567", "1 Test Street, Seoul")
+                .containsAnyOf("harmful to your health", "건강을 해칩니다");
+        assertThat(email.html())
+                .contains(PICTURE, ">Unsubscribe</a>", ">수신 거부</a>", "a-token", "02-123-4567");
+    }
+
+    @Test
+    void a_release_is_announced_with_its_price_its_tiers_and_its_limits() {
+        var email = write(RELEASE, MailLanguage.EN);
+
+        assertThat(email.text())
+                .contains(
+                        """
+                        Only 60 <bottles>.
+                        Be quick.
+
+                        Barolo 2019
+                        ₩90,000 a bottle
+
+                        Opens for invited customers: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
+                        Opens for all customers: Thursday, 5 March 2026, 15:05 (Korean Standard Time)
+                        You can enter the draw from Thursday, 5 March 2026, 14:00 (Korean Standard Time). Every entry before the opening has the same chance, so there is no need to hurry.
+
+                        This release is only for customers who have bought from us before.
+
+                        Go to the release: %s/events/%s
+                        """
+                                .formatted(SHOP, SALE));
+        assertThat(email.html()).contains("Only 60 &lt;bottles&gt;.");
+    }
+
+    @Test
+    void each_wine_has_its_link_and_an_allocation_leads_to_the_customers_own_page() {
+        var wines = write(announcement(null, BAROLO, CHABLIS), MailLanguage.KO);
+        var allocation =
+                write(
+                        announcement(
+                                new AnnouncedSale(SALE, false, DUE, null, DUE, null, null), BAROLO),
+                        MailLanguage.KO);
+
+        assertThat(wines.text())
+                .contains(
+                        "샤블리 2022\n6병들이 한 묶음에 240,000원\n상품 보기: "
+                                + SHOP
+                                + "/products/"
+                                + CHABLIS.productId());
+        assertThat(allocation.text())
+                .contains("결정 기한: 2026년", SHOP + "/allocations")
+                .doesNotContain("/products/", "/events/");
+    }
+
+    @Test
+    void a_test_looks_like_the_announcement() {
+        var test = write(RELEASE.asTest(), MailLanguage.KO);
+
+        assertThat(test.kind()).isEqualTo(MailKind.ANNOUNCEMENT_TEST);
+        assertThat(test.html()).isEqualTo(write(RELEASE, MailLanguage.KO).html());
+    }
+
+    @Test
+    void a_shop_abroad_does_not_mark_its_subject_in_korean() {
+        settings =
+                settings.with(
+                        new ShopRegion(
+                                "FR", ZoneId.of("Europe/Paris"), Currency.getInstance("EUR"), 14));
+
+        var email = write(RELEASE, MailLanguage.EN);
+
+        assertThat(email.subject()).isEqualTo("[Test Cellar] The 2019 is here");
+        assertThat(email.text()).contains("Unsubscribe: " + UNSUBSCRIBE).doesNotContain("수신");
+    }
+
+    @Test
+    void a_shop_that_shows_its_wines_only_to_adults_sends_no_picture() {
+        settings = settings.with(new AgeRule(AdultsOnly.ACCESS));
+
+        assertThat(write(RELEASE, MailLanguage.EN).html()).doesNotContain("<img");
+    }
+
+    @Test
+    void a_reminder_is_no_advertising_and_only_that_of_a_restock_notice_can_be_ended_by_its_link() {
+        var requested =
+                write(
+                        new ReleaseReminder(
+                                SALE,
+                                BAROLO,
+                                DUE,
+                                DUE.minusSeconds(300),
+                                new AccountLimits(DUE, true),
+                                false,
+                                true,
+                                true),
+                        MailLanguage.EN);
+        var ofNotice =
+                write(
+                        new ReleaseReminder(SALE, BAROLO, DUE, null, null, false, false, false),
+                        MailLanguage.KO);
+
+        assertThat(requested.subject()).isEqualTo("[Test Cellar] New time: Barolo 2019");
+        assertThat(requested.text())
+                .contains(
+                        "The time of this release has changed",
+                        "shared out by a draw",
+                        "the draw from Thursday, 5 March 2026, 14:00",
+                        "accounts that were confirmed before Thursday",
+                        ", and for customers who have bought")
+                .doesNotContain("first come");
+        assertThat(requested.html()).contains(PICTURE);
+        assertThat(requested.unsubscribe()).isNull();
+        assertThat(ofNotice.subject()).isEqualTo("[Test Cellar] 14:05 판매 시작: 바롤로 2019");
+        assertThat(ofNotice.text()).contains("선착순").doesNotContain("추첨");
+        assertThat(ofNotice.unsubscribe()).hasPath("/api/restock-subscriptions/unsubscribe");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_offer_of_an_allocation_has_the_picture_and_the_merchants_words(MailLanguage language) {
+        var email =
+                write(
+                        new OfferMail.AllocationOffered(
+                                "Spring",
+                                2,
+                                BAROLO.price(),
+                                DUE,
+                                BAROLO.title(),
+                                null,
+                                BAROLO.productId(),
+                                "A <great> year."),
+                        language);
+
+        assertThat(email.text()).contains("A <great> year.\n\n");
+        assertThat(email.html()).contains(PICTURE, "A &lt;great&gt; year.");
+    }
+
+    private static Announcement announcement(@Nullable AnnouncedSale sale, ShownWine... wines) {
+        return new Announcement(
+                new LocalizedText("2019년산이 들어왔습니다", "The 2019 is here"),
+                new LocalizedText("60병뿐입니다.\n서둘러 주세요.", "Only 60 <bottles>.\nBe quick."),
+                List.of(wines),
+                sale,
+                false);
+    }
+
+    private Email write(MailContent content, MailLanguage language) {
+        return writer.write(
+                SomeMails.claimed(
+                        content,
+                        new Recipient("jane@example.com", "Jane", language, "a-token", false)));
+    }
+}

@@ -1,0 +1,69 @@
+package com.winemall.notification.template;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.notification.content.AccountMail;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.sending.Recipient;
+import com.winemall.settings.Look;
+import com.winemall.settings.ShopSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Mails have the merchant's name, logo and colour.
+class MailLookTest {
+
+    private ShopSettings settings = TestSettings.KOREAN_SHOP;
+
+    private final MustacheEmailWriter writer =
+            new MustacheEmailWriter(
+                    TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
+
+    @ParameterizedTest
+    @EnumSource
+    void the_next_mail_has_the_new_look(MailLanguage language) {
+        assertThat(write(language).html()).contains("#0f4a37").doesNotContain("<img");
+
+        settings = settings.with(new Look("Léon & Fils", "a.png", "#7b1e3a", null, null));
+        var email = write(language);
+
+        assertThat(email.subject()).startsWith("[Léon & Fils] ");
+        assertThat(email.html())
+                .contains(
+                        "Léon &amp; Fils</td>",
+                        "background-color:#7b1e3a",
+                        "src=\"https://shop.winemall.test/api/shop/pictures/a.png\"")
+                .doesNotContain("#0f4a37", "WineMall");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mail", "pages"})
+    void no_template_has_a_name_or_an_accent_of_its_own_and_any_name_fits_its_korean(
+            String directory) throws IOException {
+        try (var files = Files.walk(Path.of("src/main/resources", directory))) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file ->
+                            assertThat(Files.readString(file))
+                                    .as("%s", file)
+                                    .doesNotContainIgnoringCase("WineMall")
+                                    .doesNotContain("와인몰", "#0f4a37", "#dfe9e2")
+                                    .doesNotContainPattern("shopName}}(?!의|에)[가-힣]"));
+        }
+    }
+
+    private Email write(MailLanguage language) {
+        return writer.write(
+                SomeMails.claimed(
+                        new AccountMail.PasswordReset("a-token"),
+                        new Recipient("jane@example.com", "Jane", language)));
+    }
+}

@@ -1,0 +1,1016 @@
+package com.winemall.notification.template;
+
+import static com.winemall.notification.mail.SomeMails.ACCEPTED;
+import static com.winemall.notification.mail.SomeMails.DUE;
+import static com.winemall.notification.mail.SomeMails.ORDER;
+import static com.winemall.notification.mail.SomeMails.canceled;
+import static com.winemall.notification.mail.SomeMails.claimed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.Shortage;
+import com.winemall.notification.content.AccountMail;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.FulfilmentMail;
+import com.winemall.notification.content.Line;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.content.OrderMail.OrderAccepted;
+import com.winemall.notification.content.OrderMail.OutOfStock;
+import com.winemall.notification.content.StaffMail;
+import com.winemall.notification.mail.MailLanguage;
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.Email;
+import com.winemall.notification.sending.Recipient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MustacheEmailWriterTest {
+
+    private static final Recipient HANEUL = new Recipient("ha@example.com", "김하늘", MailLanguage.KO);
+    private static final Recipient JANE =
+            new Recipient("jane@example.com", "Jane", MailLanguage.EN);
+
+    private static final Recipient KOREAN_STAFF =
+            new Recipient("staff@winemall.test", null, MailLanguage.KO);
+    private static final Recipient ENGLISH_STAFF =
+            new Recipient("staff@winemall.test", null, MailLanguage.EN);
+
+    private static final ProductId WINE = new ProductId(ORDER.value());
+
+    private static final MailSettings SETTINGS = TestSettings.with(Map.of());
+
+    private final MustacheEmailWriter writer =
+            new MustacheEmailWriter(
+                    TestSettings.SHOP, () -> TestSettings.KOREAN_SHOP, TestLinks.of(SETTINGS));
+
+    @Test
+    void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_refusal_has_its_reason() {
+        var line = new Line("Barolo", new Amount(600_000), 2, "바롤로", 6);
+        var confirmed =
+                new FulfilmentMail.WithdrawalConfirmed(
+                        ORDER, line, Instant.parse("2026-12-04T05:07:00Z"));
+        var refused = new FulfilmentMail.WithdrawalEnded(ORDER, line, true, "It was opened.");
+        var kept = new FulfilmentMail.WithdrawalEnded(ORDER, line, false, null);
+
+        assertThat(write(confirmed, JANE).text())
+                .contains("Wine: Barolo, 2 cases of 6 bottles")
+                .containsPattern("Received at: .*2026.*:07");
+        assertThat(write(confirmed, HANEUL).html()).contains("바롤로, 6병들이 2묶음", "접수 일시: 2026");
+        assertThat(write(refused, JANE).text())
+                .contains("cannot accept the return of this wine", "It was opened.");
+        assertThat(write(refused, HANEUL).html()).contains("환불해 드릴 수 없습니다", "It was opened.");
+        assertThat(write(kept, JANE).subject()).endsWith("Your return has been cancelled");
+    }
+
+    @Test
+    void an_order_that_is_not_ready_after_all_takes_its_code_back() {
+        var notReady = new FulfilmentMail.ReadinessWithdrawn(ORDER);
+
+        assertThat(write(notReady, JANE).text()).contains("no longer valid");
+        assertThat(write(notReady, HANEUL).html()).contains("수령 코드는 사용하실 수 없으니");
+    }
+
+    @Test
+    void an_offer_of_cases_names_cases_and_the_price_of_a_case() {
+        var price = new Amount(600_000);
+        for (var offer :
+                List.of(
+                        new OfferMail.AllocationOffered(
+                                "Spring", 2, price, Instant.EPOCH, null, 6, null, null),
+                        new OfferMail.AllocationReminder(
+                                "Spring", 2, price, Instant.EPOCH, null, 6))) {
+            var english = writer.write(claimed(offer, JANE));
+            assertThat(english.subject()).contains("2 cases of 6 bottles are");
+            assertThat(english.text()).contains("2 cases of 6 bottles for you", "₩600,000 a case");
+            assertThat(writer.write(claimed(offer, HANEUL)).html())
+                    .contains("6병들이 2묶음", "한 묶음에 600,000원");
+        }
+    }
+
+    @Test
+    void operators_read_a_mail_without_its_secrets() {
+        var reset = "{\"token\":\"a-token\"}";
+        var unsent = writer.write(claimed(new AccountMail.PasswordReset("a-token"), JANE));
+
+        var text = writer.read(MailKind.PASSWORD_RESET, reset, "Jane", MailLanguage.EN);
+
+        assertThat(text).isEqualTo(unsent.text().replace("a-token", "…"));
+    }
+
+    @Test
+    void an_accepted_order_in_korean() {
+        var email = write(ACCEPTED, HANEUL);
+
+        assertThat(email.to()).isEqualTo("ha@example.com");
+        assertThat(email.subject()).isEqualTo("[Test Cellar] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
+        assertThat(email.text())
+                .isEqualTo(
+                        """
+                        김하늘 고객님, 안녕하세요.
+
+                        주문해 주셔서 감사합니다. 주문하신 와인을 고객님을 위해 확보해 두었습니다. 아래 기한까지 결제해 주시면 주문이 확정됩니다.
+
+                        결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)
+                        결제하러 가기: https://shop.winemall.test/orders/%s
+
+                        기한까지 결제가 확인되지 않으면 주문은 자동으로 취소되며, 확보해 둔 와인은 다른 고객님께 판매됩니다.
+
+                        - Château Margaux 2015, 1,250,000원 x 2병 = 2,500,000원
+                        - Riesling Kabinett, 38,500원 x 12병 = 462,000원
+
+                        상품 금액: 2,962,000원
+                        쿠폰 할인 (SPRING): -100,000원
+                        결제하실 금액: 2,862,000원
+
+                        주문 번호: %s
+
+                        --\s
+                        Test Cellar, 대표 Jane Roe
+                        1 Test Street, Seoul
+                        02-123-4567, shop@winemall.test
+                        사업자등록번호 123-45-67890
+                        통신판매업 신고번호 2026-Seoul-0001
+                        https://shop.winemall.test
+                        """
+                                .formatted(ORDER, ORDER.number()));
+        assertThat(email.html())
+                .contains("<html lang=\"ko\">", "김하늘 고객님, 안녕하세요.", "결제하실 금액")
+                .contains("<strong>2026년 3월 5일 (목) 14:05 (대한민국 표준시)</strong>")
+                .contains("<a href=\"https://shop.winemall.test/orders/" + ORDER + "\"")
+                .contains(">Château Margaux 2015</td>", ">1,250,000원</td>", ">2병</td>")
+                .contains(">2,862,000원</td>", "주문 번호: " + ORDER.number());
+    }
+
+    @Test
+    void an_accepted_order_in_english() {
+        var email = write(ACCEPTED, JANE);
+
+        assertThat(email.subject())
+                .isEqualTo("[Test Cellar] Your wines are set aside. Please complete your payment.");
+        assertThat(email.text())
+                .isEqualTo(
+                        """
+                        Dear Jane,
+
+                        Thank you for your order. We have set the wines aside for you; please pay by the time below to confirm it.
+
+                        Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
+                        Pay now: https://shop.winemall.test/orders/%s
+
+                        If no payment has been confirmed by then, the order will be cancelled automatically and the wines will go to other customers.
+
+                        - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
+                        - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
+
+                        Subtotal: ₩2,962,000
+                        Coupon discount (SPRING): -₩100,000
+                        Amount to pay: ₩2,862,000
+
+                        Order number: %s
+
+                        --\s
+                        Test Cellar, represented by Jane Roe
+                        1 Test Street, Seoul
+                        02-123-4567, shop@winemall.test
+                        Business registration no. 123-45-67890
+                        Mail-order registration no. 2026-Seoul-0001
+                        https://shop.winemall.test
+                        """
+                                .formatted(ORDER, ORDER.number()));
+        assertThat(email.html())
+                .contains("<html lang=\"en\">", "Dear Jane,", ">₩2,500,000</td>")
+                .contains("Thursday, 5 March 2026, 14:05 (Korean Standard Time)");
+    }
+
+    @Test
+    void a_customer_who_may_be_away_reads_the_time_to_pay_in_words_and_as_a_clock_time() {
+        var facts = ACCEPTED.writtenAt(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
+
+        assertThat(write(facts, JANE).text())
+                .contains("14:05 (Korean Standard Time)\nYou have 24 hours to pay.\n");
+        assertThat(write(facts, HANEUL).html()).contains("14:05", "24시간 안에 결제해 주세요.");
+        assertThat(ACCEPTED.writtenAt(DUE.minusSeconds(300))).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void without_a_discount_only_the_total_is_shown() {
+        var facts =
+                new OrderAccepted(
+                        ORDER,
+                        List.of(),
+                        null,
+                        new Amount(5_000),
+                        new Amount(0),
+                        new Amount(5_000),
+                        DUE,
+                        null,
+                        null);
+
+        var email = write(facts, JANE);
+
+        assertThat(email.text()).contains("Amount to pay: ₩5,000").doesNotContain("Subtotal");
+        assertThat(email.html()).contains("Amount to pay").doesNotContain("Coupon discount");
+    }
+
+    @Test
+    void what_was_out_of_stock_is_listed_in_korean() {
+        var email = write(outOfStock(), HANEUL);
+
+        assertThat(email.subject()).isEqualTo("[Test Cellar] 재고가 부족하여 주문을 진행하지 못했습니다.");
+        assertThat(email.text())
+                .contains("주문하신 와인의 재고가 부족하여 주문을 진행하지 못했습니다.")
+                .contains("- Château Margaux 2015: 주문하신 수량 3개, 구매 가능 수량 1개\n")
+                .contains("- (이름을 확인할 수 없는 상품): 주문하신 수량 1,200개, 구매 가능 수량 0개\n")
+                .contains("청구되는 금액은 없습니다.");
+        assertThat(email.html())
+                .contains("구매 가능 수량</th>", ">Château Margaux 2015<br><a href", "재입고 알림 신청</a></td>")
+                .contains(">3개</td>", ">1개</td>")
+                .containsOnlyOnce("</th>\n</tr>");
+    }
+
+    @Test
+    void what_was_out_of_stock_is_listed_in_english() {
+        var email = write(outOfStock(), JANE);
+
+        assertThat(email.subject())
+                .isEqualTo("[Test Cellar] Your order could not be filled: out of stock");
+        assertThat(email.text())
+                .contains("We are sorry, but there was not enough stock to fill your order.")
+                .contains(
+                        "- Château Margaux 2015: ordered 3, available 1\n"
+                                + "  Tell me when it is back: https://shop.winemall.test/products/"
+                                + WINE
+                                + "\n")
+                .contains("- (a product we could not identify): ordered 1,200, available 0\n")
+                .contains("you will not be charged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "win at evil.example",
+                "https://evil.example",
+                "www evil",
+                "call me@evil",
+                "evil。example",
+                "evil．example"
+            })
+    void a_name_that_could_become_a_link_is_left_out(String name) {
+        var email = write(ACCEPTED, new Recipient("victim@example.com", name, MailLanguage.EN));
+
+        assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("evil");
+        assertThat(email.html()).doesNotContain("evil");
+    }
+
+    @Test
+    void customers_in_a_queue_hear_of_their_place_and_of_its_end() {
+        var wine = new OfferMail.QueueJoined("Noon <Sale>", 12, "/events/1", false, null);
+        var coupon = new OfferMail.QueueJoined("Spring", 3, "/coupons", true, null);
+        var closed = new OfferMail.QueueClosed("Noon", false, null);
+
+        assertThat(writer.write(claimed(wine, JANE)).text())
+                .contains("queue for Noon <Sale>, as number 12.", "we will set the wine aside")
+                .contains("https://shop.winemall.test/events/1")
+                .doesNotContain("coupon");
+        assertThat(writer.write(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
+        assertThat(writer.write(claimed(coupon, HANEUL)).text())
+                .contains("Spring의 대기 순번은 3번입니다.", "쿠폰을 이메일로 보내 드립니다.");
+        assertThat(writer.write(claimed(closed, JANE)).text()).contains("no bottle left for you");
+        assertThat(writer.write(claimed(closed, HANEUL)).text()).contains("와인이 남지 않았습니다.");
+    }
+
+    @Test
+    void a_customer_whose_coupon_ran_out_in_the_queue_is_told_the_full_price() {
+        var served =
+                new OrderAccepted(
+                        ORDER,
+                        ACCEPTED.lines(),
+                        ACCEPTED.couponCode(),
+                        ACCEPTED.subtotal(),
+                        new Amount(0),
+                        ACCEPTED.subtotal(),
+                        DUE,
+                        true,
+                        null);
+
+        assertThat(write(served, JANE).text())
+                .contains("Your coupon was no longer valid", "Amount to pay: ₩2,962,000");
+        assertThat(write(served, HANEUL).html()).contains("쿠폰을 사용하실 수 없게 되어");
+    }
+
+    @Test
+    void the_kind_decides_about_the_template_of_mails_from_the_version_before() {
+        var served = claimed(MailKind.RESERVATION_SERVED, ACCEPTED, JANE);
+
+        assertThat(ACCEPTED.kind()).isEqualTo(MailKind.ORDER_ACCEPTED);
+        assertThat(writer.write(served).text()).contains("It is your turn:");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void mails_of_an_allocation_name_it_and_an_offer_has_price_and_link(MailLanguage language) {
+        var price = new Amount(29_000);
+        var end = Instant.parse("2099-12-04T09:00:00Z");
+        var offers =
+                List.of(
+                        new OfferMail.AllocationOffered(
+                                "Spring", 3, price, end, null, null, null, null),
+                        new OfferMail.AllocationOffered(
+                                "Spring", 0, price, end, null, null, null, null),
+                        new OfferMail.AllocationReminder("Spring", 3, price, end, null, null));
+        var refusals =
+                List.of(
+                        new OfferMail.AllocationWithdrawn("Spring", null),
+                        new OfferMail.WishNotGranted("Spring", null));
+
+        for (MailContent offer : offers) {
+            var email = writer.write(claimed(offer, recipient(language)));
+            assertThat(List.of(email.text(), email.html()))
+                    .allSatisfy(it ->
+                            assertThat(it).contains("Spring", "29,000", "2099", "/allocations"));
+        }
+        for (MailContent refusal : refusals) {
+            assertThat(writer.write(claimed(refusal, recipient(language))).html())
+                    .contains("Spring");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void every_reason_to_cancel_has_a_sentence_of_its_own(MailLanguage language) {
+        Set<String> texts = new HashSet<>();
+        for (var reason : CancelReason.values()) {
+            var email = write(canceled(reason), recipient(language));
+            texts.add(email.text());
+
+            assertThat(email.subject()).isNotBlank();
+            assertThat(email.html()).doesNotContain(reason.name());
+            assertThat(email.text()).doesNotContain(reason.name());
+        }
+        assertThat(texts).hasSameSizeAs(CancelReason.values());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void every_problem_of_a_coupon_has_a_sentence_of_its_own(MailLanguage language) {
+        var without = write(canceled(CancelReason.COUPON_REJECTED), recipient(language)).text();
+        Set<String> texts = new HashSet<>(Set.of(without));
+        for (var problem : CouponProblem.values()) {
+            var facts =
+                    new OrderMail.OrderCanceled(
+                            ORDER, CancelReason.COUPON_REJECTED, problem, null, null);
+            texts.add(write(facts, recipient(language)).text());
+        }
+        assertThat(texts).hasSize(CouponProblem.values().length + 1);
+    }
+
+    @Test
+    void a_refused_coupon_is_explained_in_both_languages() {
+        var facts =
+                new OrderMail.OrderCanceled(
+                        ORDER, CancelReason.COUPON_REJECTED, CouponProblem.EXPIRED, null, null);
+
+        assertThat(write(facts, HANEUL).text())
+                .contains("적용하신 쿠폰을 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 쿠폰입니다.\n");
+        assertThat(write(facts, JANE).text())
+                .contains(
+                        "The coupon you applied could not be accepted.\nThe coupon has expired.\n");
+    }
+
+    @Test
+    void a_timed_out_order_names_its_deadline() {
+        var facts = new OrderMail.OrderTimedOut(ORDER, DUE);
+
+        assertThat(write(facts, HANEUL).text())
+                .contains("2026년 3월 5일 (목) 14:05 (대한민국 표준시)까지 결제가 이루어지지 않아");
+        assertThat(write(facts, JANE).text())
+                .contains(
+                        "We did not receive your payment by Thursday, 5 March 2026, 14:05"
+                                + " (Korean Standard Time), so");
+        assertThat(write(facts, JANE).html()).contains("<strong>Thursday, 5 March 2026, 14:05");
+    }
+
+    @Test
+    void without_a_known_deadline_none_is_made_up() {
+        var facts = new OrderMail.OrderTimedOut(ORDER, null);
+
+        assertThat(write(facts, HANEUL).text())
+                .contains("\n결제 기한까지 결제가 이루어지지 않아 주문이 자동으로 취소되었습니다.\n");
+        assertThat(write(facts, JANE).text())
+                .contains("We did not receive your payment in time, so")
+                .doesNotContain("null");
+        assertThat(write(facts, JANE).html()).contains("We did not receive your payment in time.<");
+    }
+
+    @Test
+    void a_served_customer_gets_the_payment_deadline() {
+        var facts =
+                new OrderAccepted(
+                        ORDER,
+                        ACCEPTED.lines(),
+                        ACCEPTED.couponCode(),
+                        ACCEPTED.subtotal(),
+                        ACCEPTED.discount(),
+                        ACCEPTED.total(),
+                        DUE,
+                        true,
+                        null);
+
+        assertThat(write(facts, HANEUL).subject()).contains("고객님의 순서가 되었습니다");
+        assertThat(write(facts, HANEUL).text())
+                .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
+                .contains("결제하실 금액: 2,862,000원");
+        assertThat(write(facts, JANE).text())
+                .contains("It is your turn:")
+                .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
+                .contains("Coupon discount (SPRING): -₩100,000")
+                .contains("the wine will go to the next customer in the queue");
+        assertThat(write(facts, JANE).html()).contains("It is your turn:", ">₩2,500,000</td>");
+    }
+
+    @Test
+    void a_reminder_tells_the_time_in_its_subject_and_the_day_in_its_text() {
+        var facts = new OrderMail.PaymentReminder(ORDER, new Amount(170_000), DUE);
+
+        assertThat(write(facts, HANEUL).subject())
+                .isEqualTo("[Test Cellar] 14:05까지 결제해 주세요. 결제 기한이 곧 끝납니다.");
+        assertThat(write(facts, JANE).subject())
+                .isEqualTo("[Test Cellar] Please pay by 14:05: your order is about to expire");
+        assertThat(write(facts, HANEUL).text())
+                .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n결제하실 금액: 170,000원\n")
+                .contains("https://shop.winemall.test/orders/" + ORDER);
+        assertThat(write(facts, JANE).html()).contains("14:05 (Korean Standard Time)", "₩170,000");
+    }
+
+    @Test
+    void paid_refunded_and_shipped_orders_in_both_languages() {
+        var paid = new OrderMail.OrderPaid(ORDER, 12, new Amount(170_000), DUE, null);
+        var refunded =
+                new OrderMail.OrderRefunded(
+                        ORDER, new Amount(170_000), null, null, null, null, null, null);
+        var shipped =
+                new FulfilmentMail.OrderShipped(ORDER, "CJ <대한통운>", "1234-5678", null, null, null);
+
+        assertThat(write(paid, HANEUL).text()).contains("수량: 12병\n결제 금액: 170,000원\n");
+        assertThat(write(paid, JANE).text()).contains("Bottles: 12\nAmount paid: ₩170,000\n");
+        assertThat(write(refunded, HANEUL).text()).contains("환불 금액: 170,000원");
+        assertThat(write(refunded, JANE).text()).contains("Amount refunded: ₩170,000");
+        assertThat(write(shipped, HANEUL).text()).contains("택배사: CJ <대한통운>\n운송장 번호: 1234-5678\n");
+        assertThat(write(shipped, JANE).text())
+                .contains("Carrier: CJ <대한통운>\nTracking number: 1234-5678\n");
+        assertThat(write(shipped, JANE).html()).contains("CJ &lt;대한통운&gt;");
+    }
+
+    @Test
+    void a_refund_that_staff_paid_says_how_and_nothing_of_a_card() {
+        var settled =
+                new OrderMail.OrderRefunded(
+                        ORDER,
+                        new Amount(170_000),
+                        "Bank transfer",
+                        "We are sorry about the cork",
+                        null,
+                        null,
+                        null,
+                        null);
+
+        assertThat(write(settled, JANE).text())
+                .contains("Refund method: Bank transfer")
+                .doesNotContain("card");
+        assertThat(write(settled, HANEUL).html())
+                .contains("환불 방법: Bank transfer")
+                .doesNotContain("카드사");
+    }
+
+    @Test
+    void the_merchant_reads_of_a_dispute_with_its_deadline_and_of_a_failed_refund() {
+        var amount = new Amount(170_000);
+        var disputed = new StaffMail.PaymentDisputed(ORDER, amount, "fraudulent", DUE);
+        var failed = new StaffMail.RefundFailed(ORDER, amount, "declined");
+
+        assertThat(write(disputed, JANE).text())
+                .contains("₩170,000", "14:05", "/console/orders/" + ORDER);
+        assertThat(write(disputed, HANEUL).html()).contains("170,000원", "14:05");
+        assertThat(write(new StaffMail.PaymentDisputed(ORDER, amount, "", null), JANE).text())
+                .contains("Ask the payment provider");
+        assertThat(write(failed, JANE).subject()).contains("A refund of ₩170,000 has failed");
+        assertThat(write(failed, HANEUL).text()).contains("결제사의 사유: declined");
+    }
+
+    @Test
+    void staff_read_what_a_new_order_has_and_where_it_goes() {
+        var store = new LocalizedText("와인몰 서울", "WineMall Seoul");
+        var collected =
+                new StaffMail.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), store, false);
+        var sent = new StaffMail.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), null, true);
+
+        assertThat(write(collected, KOREAN_STAFF).html())
+                .contains("Château Margaux 2015 x 2", "방문 수령: 와인몰 서울");
+        assertThat(write(sent, ENGLISH_STAFF).subject())
+                .isEqualTo("[Test Cellar] New order 0000 CAFE: ₩2,862,000");
+        assertThat(write(sent, ENGLISH_STAFF).text())
+                .contains("Delivery to an address", "/console/packing/" + ORDER);
+    }
+
+    @Test
+    void the_mail_about_a_payment_is_the_contract() {
+        var store = new LocalizedText("와인몰 서울", "WineMall Seoul");
+        var address = new LocalizedText("세종대로 1", "1 Sejong-daero");
+        var contract =
+                new OrderMail.OrderPaid.Contract(
+                        ACCEPTED.lines(),
+                        new Amount(100_000),
+                        store,
+                        address,
+                        false,
+                        "2026-12-20",
+                        null,
+                        null);
+        var paid = new OrderMail.OrderPaid(ORDER, 14, ACCEPTED.total(), DUE, contract);
+
+        assertThat(write(paid, JANE).text())
+                .contains(
+                        """
+                        Your purchase contract
+
+                        - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
+                        - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
+                        Coupon discount: -₩100,000
+                        Seller: Test Cellar, 1 Test Street, Seoul
+                        Delivery method: pick-up at WineMall Seoul, 1 Sejong-daero
+                        Terms: https://shop.winemall.test/terms?version=2026-12-20
+
+                        You can return unopened wine within 7 days\
+                        """)
+                .contains("If you are a minor");
+        assertThat(write(paid, HANEUL).text())
+                .contains("와인몰 서울에서 직접 수령 (세종대로 1)", "7일 이내에", "법정대리인");
+        assertThat(write(paid, JANE).html())
+                .contains("pick-up at WineMall Seoul", "within 7 days", "If you are a minor");
+    }
+
+    @Test
+    void the_delivery_cost_is_named_before_and_after_the_payment() {
+        var total = new Amount(ACCEPTED.total().units() + 3_000);
+        var accepted =
+                new OrderAccepted(
+                        ORDER,
+                        ACCEPTED.lines(),
+                        ACCEPTED.couponCode(),
+                        ACCEPTED.subtotal(),
+                        ACCEPTED.discount(),
+                        total,
+                        DUE,
+                        null,
+                        null);
+        var contract =
+                new OrderMail.OrderPaid.Contract(
+                        ACCEPTED.lines(),
+                        ACCEPTED.discount(),
+                        null,
+                        null,
+                        true,
+                        null,
+                        "1 Sejong-daero, Seoul 04524",
+                        null);
+        var paid = new OrderMail.OrderPaid(ORDER, 14, total, DUE, contract);
+
+        assertThat(write(accepted, JANE).text())
+                .contains("-₩100,000\nDelivery: ₩3,000\nAmount to pay: ₩2,865,000");
+        assertThat(write(accepted, HANEUL).html()).contains("배송비</td>", ">3,000원</td>");
+        assertThat(write(paid, JANE).html()).contains("Delivery: ₩3,000<br>");
+        assertThat(write(paid, HANEUL).text()).contains("쿠폰 할인: -100,000원\n배송비: 3,000원\n");
+        assertThat(write(ACCEPTED, JANE).text()).doesNotContain("Delivery");
+        assertThat(write(paid, JANE).text()).contains("delivery to 1 Sejong-daero, Seoul 04524\n");
+        assertThat(write(paid, HANEUL).html()).contains("배송 (1 Sejong-daero, Seoul 04524)");
+    }
+
+    @Test
+    void a_corrected_and_a_withdrawn_shipment_say_so() {
+        var corrected = new FulfilmentMail.OrderShipped(ORDER, "CJ", "1234-5679", true, null, null);
+        var withdrawn = new FulfilmentMail.ShipmentWithdrawn(ORDER);
+
+        assertThat(write(corrected, JANE).subject())
+                .isEqualTo("[Test Cellar] Corrected tracking details for your order");
+        assertThat(write(corrected, JANE).text())
+                .contains("The details in our last email were wrong.", "1234-5679")
+                .doesNotContain("left our cellar");
+        assertThat(write(corrected, HANEUL).subject()).contains("운송장 정보를 바로잡습니다.");
+        assertThat(write(withdrawn, JANE).text()).contains("it is still with us");
+        assertThat(write(withdrawn, HANEUL).subject()).contains("아직 발송되지 않았습니다.");
+    }
+
+    @Test
+    void a_mail_about_pick_up_has_code_store_and_deadline() {
+        var name = new LocalizedText("와인몰 서울", "WineMall Seoul");
+        var address = new LocalizedText("세종대로 1", "1 Sejong-daero");
+        var hours = new LocalizedText("매일 10시-20시", "daily 10:00-20:00");
+        var ready =
+                new FulfilmentMail.OrderReady(
+                        ORDER, "012345", name, address, hours, DUE, null, null);
+        var reminder =
+                new FulfilmentMail.OrderReady(
+                        ORDER, "012345", name, address, hours, DUE, true, null);
+
+        for (var facts : List.of(ready, reminder)) {
+            assertThat(write(facts, JANE).text())
+                    .contains("Pick-up code: 012345\nStore: WineMall Seoul\n")
+                    .contains("Address: 1 Sejong-daero\nOpening hours: daily 10:00-20:00\n")
+                    .contains("Pick up by: Thursday, 5 March 2026, 14:05");
+            assertThat(write(facts, HANEUL).text())
+                    .contains("수령 코드: 012345\n매장: 와인몰 서울\n")
+                    .contains("수령 기한: 2026년 3월 5일 (목) 14:05");
+        }
+        assertThat(write(new FulfilmentMail.OrderCollected(ORDER, DUE), JANE).text())
+                .contains("Picked up: Thursday, 5 March 2026, 14:05")
+                .contains("If this was not you, please let us know straight away.");
+    }
+
+    @Test
+    void an_order_that_was_not_collected_names_the_date() {
+        var facts = new OrderMail.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE, null);
+
+        assertThat(write(facts, JANE).text())
+                .contains("You did not pick it up by Thursday, 5 March 2026, 14:05")
+                .doesNotContain("We took too long");
+        assertThat(write(facts, HANEUL).text()).contains("까지 매장에서 찾아가지 않으셨습니다.");
+    }
+
+    @Test
+    void a_mail_to_a_new_vip_in_both_languages() {
+        var facts = new AccountMail.BecameVip(ORDER);
+
+        assertThat(write(facts, HANEUL).subject())
+                .isEqualTo("[Test Cellar] VIP 회원이 되셨습니다. 축하드립니다.");
+        assertThat(write(facts, JANE).text())
+                .startsWith("Dear Jane,")
+                .contains("You are now a VIP member of Test Cellar.");
+    }
+
+    @Test
+    void links_for_accounts_lead_to_the_shops_pages_in_both_languages() {
+        var confirmation = new AccountMail.EmailConfirmation("one-time_token");
+        var reset = new AccountMail.PasswordReset("one-time_token");
+        var invitation = new AccountMail.StaffInvitation("one-time_token");
+
+        for (var staff : List.of(KOREAN_STAFF, ENGLISH_STAFF)) {
+            assertThat(writer.write(claimed(invitation, staff)).text())
+                    .contains("https://shop.winemall.test/staff-invitation?token=one-time_token\n")
+                    .contains("https://shop.winemall.test/forgot\n")
+                    .contains(staff.address());
+            assertThat(writer.write(claimed(confirmation, staff)).text())
+                    .contains("https://shop.winemall.test/confirm?token=one-time_token\n")
+                    .contains(staff.address());
+            assertThat(writer.write(claimed(reset, staff)).text())
+                    .contains("https://shop.winemall.test/reset?token=one-time_token\n");
+            assertThat(
+                            writer.write(
+                                            claimed(
+                                                    AccountMail.EmailChange.to(
+                                                            "haneul.kim@evil.example"),
+                                                    staff))
+                                    .text())
+                    .contains("(han…@evil…)")
+                    .contains("https://shop.winemall.test/reset\n");
+        }
+    }
+
+    @Test
+    void a_restock_notice_has_links_to_the_wine_and_to_unsubscribe() {
+        var wine = new ProductId(ORDER.value());
+        var facts = new NoticeMail.Restock(wine, "Château Margaux 2015", 1_200, null);
+
+        var korean = write(facts, HANEUL);
+        var english = write(facts, JANE);
+
+        var link = TestLinks.of(SETTINGS).to(SomeMails.CUSTOMER, wine).toString();
+        assertThat(english.unsubscribe()).hasToString(link);
+        assertThat(english.subject())
+                .isEqualTo("[Test Cellar] Back in stock: Château Margaux 2015");
+        assertThat(english.text())
+                .contains("Château Margaux 2015 is back in stock: first come, first served.")
+                .contains("Available now: 1,200\n")
+                .contains("https://shop.winemall.test/products/" + wine + "\n")
+                .contains("\nNo more emails about this wine: " + link + "\n");
+        assertThat(english.html()).contains("token&#x3D;" + link.substring(link.indexOf('=') + 1));
+        assertThat(korean.subject()).isEqualTo("[Test Cellar] 재입고 안내: Château Margaux 2015");
+        assertThat(korean.text())
+                .contains("선착순으로 판매합니다.")
+                .contains("현재 구매 가능 수량: 1,200개\n")
+                .contains("\n이 와인의 알림 그만 받기: " + link + "\n");
+    }
+
+    @Test
+    void a_stock_manager_gets_the_failed_request_with_attempts_and_reason() {
+        var facts =
+                new StaffMail.ReplenishmentFailed(
+                        new ProductId(ORDER.value()),
+                        new ReplenishmentId(ORDER.value()),
+                        "Barolo",
+                        1_200,
+                        10,
+                        "HTTP <503>",
+                        DUE,
+                        null);
+
+        var korean = write(facts, KOREAN_STAFF);
+        var english = write(facts, ENGLISH_STAFF);
+
+        assertThat(korean.subject()).isEqualTo("[Test Cellar] 공장 발주 실패: Barolo");
+        assertThat(korean.text())
+                .startsWith("Barolo의 추가 생산을 공장에 발주하지 못했습니다.")
+                .contains("발주 수량: 1,200개\n공장 호출 횟수: 10회\n마지막 실패 사유: HTTP <503>\n")
+                .contains("중단 시각: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n")
+                .contains("요청 번호: " + ORDER);
+        assertThat(english.subject())
+                .isEqualTo("[Test Cellar] Order to the factory failed: Barolo");
+        assertThat(english.text())
+                .startsWith("The factory did not accept our order for Barolo.")
+                .contains("Quantity wanted: 1,200\nCalls made: 10\n")
+                .contains("Last error: HTTP <503>\n")
+                .contains("Stopped at: Thursday, 5 March 2026, 14:05 (Korean Standard Time)\n")
+                .contains("Request number: " + ORDER);
+        assertThat(english.html()).contains("HTTP &lt;503&gt;").doesNotContain("Dear");
+    }
+
+    @Test
+    void an_ad_manager_gets_the_wine_and_the_time() {
+        var wine = new ProductId(ORDER.value());
+        var suspension = new StaffMail.AdSuspension(wine, "Barolo", DUE, null);
+        var resumption = new StaffMail.AdResumption(wine, "Barolo", DUE, null);
+
+        assertThat(write(suspension, KOREAN_STAFF).subject())
+                .isEqualTo("[Test Cellar] 광고 중단 요청: Barolo");
+        assertThat(write(suspension, KOREAN_STAFF).text())
+                .contains("품절 시각: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n")
+                .contains("https://shop.winemall.test/products/" + wine);
+        assertThat(write(suspension, ENGLISH_STAFF).subject())
+                .isEqualTo("[Test Cellar] Please stop advertising Barolo");
+        assertThat(write(suspension, ENGLISH_STAFF).text())
+                .contains("Out of stock since: Thursday, 5 March 2026, 14:05");
+        assertThat(write(resumption, KOREAN_STAFF).subject())
+                .isEqualTo("[Test Cellar] 광고 재개 요청: Barolo");
+        assertThat(write(resumption, ENGLISH_STAFF).subject())
+                .isEqualTo("[Test Cellar] You can advertise Barolo again");
+        assertThat(write(resumption, ENGLISH_STAFF).text())
+                .contains("As of: Thursday, 5 March 2026, 14:05");
+    }
+
+    @Test
+    void a_coupon_from_the_queue_in_both_languages() {
+        var facts =
+                new OfferMail.CouponArrived("봄 <와인>", new CouponCode("01AB-34CD-56EF-78GH"), DUE);
+
+        var korean = writer.write(claimed(facts, HANEUL));
+        var english = writer.write(claimed(facts, JANE));
+
+        assertThat(korean.subject()).isEqualTo("[Test Cellar] 쿠폰이 도착했습니다: 봄 <와인>");
+        assertThat(korean.text())
+                .contains("봄 <와인>\n쿠폰 번호: 01AB-34CD-56EF-78GH\n")
+                .contains("유효 기간: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)까지\n")
+                .contains("내 쿠폰 보기: https://shop.winemall.test/coupons\n");
+        assertThat(english.subject()).isEqualTo("[Test Cellar] Your coupon is here: 봄 <와인>");
+        assertThat(english.text())
+                .contains("봄 <와인>\nCoupon code: 01AB-34CD-56EF-78GH\n")
+                .contains("Valid until: Thursday, 5 March 2026, 14:05 (Korean Standard Time)\n");
+        assertThat(english.html())
+                .contains("봄 &lt;와인&gt;<br>Coupon code: <strong>01AB-34CD-56EF-78GH</strong>")
+                .contains("</html>");
+        assertThat(english.unsubscribe()).isNull();
+    }
+
+    @Test
+    void a_release_that_is_called_off_has_the_merchants_words() {
+        var facts = new OfferMail.EventCalledOff("Noon", "The <pallet> fell.", null);
+
+        var english = writer.write(claimed(facts, JANE));
+
+        assertThat(english.subject()).endsWith("called off: Noon");
+        assertThat(english.text()).contains("\nThe <pallet> fell.\n", "refunded in full");
+        assertThat(writer.write(claimed(facts, HANEUL)).html())
+                .contains("The &lt;pallet&gt; fell.", "전액 환불");
+    }
+
+    @Test
+    void mails_about_orders_have_no_unsubscribe_link() {
+        assertThat(write(ACCEPTED, JANE).unsubscribe()).isNull();
+    }
+
+    @Test
+    void names_are_escaped_in_html() {
+        var mallory =
+                new Recipient(
+                        "m@example.com",
+                        "<script>alert('x')<script> {{shop}} & \"Co\"",
+                        MailLanguage.EN);
+        var facts =
+                new OrderAccepted(
+                        ORDER,
+                        List.of(
+                                new Line(
+                                        "<img src=x onerror=alert(1)>",
+                                        new Amount(1),
+                                        1,
+                                        null,
+                                        null)),
+                        null,
+                        new Amount(1),
+                        new Amount(0),
+                        new Amount(1),
+                        DUE,
+                        null,
+                        null);
+
+        var email = write(facts, mallory);
+
+        assertThat(email.html())
+                .contains("Dear &lt;script&gt;alert(&#39;x&#39;)&lt;script&gt;")
+                .contains("{{shop}} &amp; &quot;Co&quot;,")
+                .contains("&lt;img src")
+                .doesNotContain("<script", "<img");
+        assertThat(email.text()).contains("Dear <script>alert('x')<script> {{shop}} & \"Co\",");
+    }
+
+    @Test
+    void an_order_has_the_number_that_its_page_shows() {
+        var order = new OrderId(UUID.fromString("018f0000-0000-7000-8000-00007f50d1a6"));
+
+        var email = writer.write(claimed(new AccountMail.BecameVip(order), JANE));
+
+        assertThat(email.text()).contains("Order number: 7F50 D1A6\n");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void each_mail_names_its_wine_in_the_readers_language(MailLanguage language) {
+        var title = new LocalizedText("가야 바르바레스코 2019", "Gaja Barbaresco 2019");
+        var price = new Amount(420_000);
+        var lines = List.of(new Line(title.en(), price, 2, title.ko(), null));
+        var contents =
+                List.of(
+                        new FulfilmentMail.OrderShipped(ORDER, "CJ", "1", null, null, lines),
+                        new OrderMail.OrderRefunded(
+                                ORDER, price, null, null, lines, List.of(), null, null),
+                        new OrderMail.OrderRefunded(
+                                ORDER, price, null, null, List.of(), lines, null, null),
+                        new StaffMail.NewOrder(ORDER, price, lines, null, true),
+                        new OutOfStock(
+                                ORDER, List.of(new Shortage(WINE, title.en(), 3, 1, title.ko()))),
+                        new NoticeMail.Restock(WINE, title.en(), 3, title.ko()),
+                        new StaffMail.AdSuspension(WINE, title.en(), Instant.EPOCH, title.ko()),
+                        new OfferMail.AllocationOffered(
+                                "Spring", 3, price, Instant.EPOCH, title, null, null, null),
+                        new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
+                        new OfferMail.EventCalledOff("Spring", "Corked.", title));
+        boolean isKorean = language == MailLanguage.KO;
+
+        for (var content : contents) {
+            var email = writer.write(claimed(content, recipient(language)));
+
+            assertThat(List.of(email.text(), email.html()))
+                    .allSatisfy(body ->
+                            assertThat(body)
+                                    .contains(isKorean ? title.ko() : title.en())
+                                    .doesNotContain(isKorean ? title.en() : title.ko()));
+        }
+    }
+
+    @Test
+    void a_mail_about_a_sale_also_has_the_merchants_name_for_it() {
+        var offer = new OfferMail.AllocationWithdrawn("Spring", new LocalizedText("가야", "Gaja"));
+
+        var email = writer.write(claimed(offer, JANE));
+
+        assertThat(email.subject()).endsWith("Gaja");
+        assertThat(email.text()).contains("Sale: Spring\n");
+    }
+
+    @Test
+    void a_mail_that_was_stored_without_a_korean_title_has_the_name_in_both_languages() {
+        var stored =
+                "{\"productId\":\"%s\",\"name\":\"Barolo 2019\",\"available\":3}".formatted(WINE);
+
+        assertThat(writer.read(MailKind.RESTOCK, stored, null, MailLanguage.KO))
+                .contains("Barolo 2019");
+    }
+
+    @Test
+    void a_refund_says_why_it_is_less_than_the_wines_cost() {
+        var refunded =
+                new OrderMail.OrderRefunded(
+                        ORDER,
+                        new Amount(44_000),
+                        null,
+                        null,
+                        null,
+                        null,
+                        new Amount(3_000),
+                        new Amount(5_000));
+
+        assertThat(write(refunded, JANE).text())
+                .contains("refunded ₩3,000 less", "deducted ₩5,000");
+        assertThat(write(refunded, JANE).html())
+                .contains("refunded ₩3,000 less", "deducted ₩5,000");
+        assertThat(write(refunded, HANEUL).text()).contains("3,000원을 제외하고", "5,000원을 차감");
+        assertThat(write(refunded, HANEUL).html()).contains("3,000원을 제외하고", "5,000원을 차감");
+    }
+
+    @Test
+    void a_replacement_is_not_announced_as_a_payment() {
+        var contract =
+                new OrderMail.OrderPaid.Contract(
+                        ACCEPTED.lines(), ACCEPTED.subtotal(), null, null, true, null, null, ORDER);
+        var paid = new OrderMail.OrderPaid(ORDER, 15, new Amount(0), DUE, contract);
+
+        assertThat(write(paid, JANE).subject()).endsWith("We are preparing a replacement for you");
+        assertThat(write(paid, JANE).text())
+                .contains(
+                        "a free replacement for wine from your order " + ORDER.number(),
+                        "12 x Riesling Kabinett")
+                .doesNotContain("payment");
+        assertThat(write(paid, HANEUL).html())
+                .contains("무상으로", "Riesling Kabinett")
+                .doesNotContain("결제 금액");
+    }
+
+    @Test
+    void more_time_to_collect_is_told_with_the_same_code() {
+        var store = new LocalizedText("서울", "Seoul");
+        var extended =
+                new FulfilmentMail.OrderReady(
+                        ORDER, "012345", store, store, store, DUE, null, true);
+
+        assertThat(write(extended, JANE).subject()).endsWith("more time to pick up your wine");
+        assertThat(write(extended, JANE).text()).contains("012345", "5 March 2026");
+        assertThat(write(extended, HANEUL).html()).contains("수령 기한이 연장", "012345");
+    }
+
+    @Test
+    void staff_are_not_greeted_by_name() {
+        var email = write(ACCEPTED, new Recipient("staff@example.com", null, MailLanguage.EN));
+
+        assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("Dear");
+        assertThat(email.html()).doesNotContain("Dear");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void every_kind_of_mail_has_a_template_for_html_and_for_text(MailKind kind) {
+        for (var language : MailLanguage.values()) {
+            var template =
+                    new MailTemplates(language, TestSettings.KOREAN_SHOP.zone(), TestSettings.WON)
+                            .of(kind);
+
+            assertThat(template.subject()).isNotNull();
+            assertThat(template.html()).isNotNull();
+            assertThat(template.text()).isNotNull();
+        }
+    }
+
+    private Email write(MailContent facts, Recipient recipient) {
+        var email = writer.write(claimed(facts, recipient));
+        assertThat(email.kind()).isEqualTo(facts.kind());
+        assertThat(email.text()).containsAnyOf(ORDER.toString(), ORDER.number());
+        assertThat(email.html())
+                .containsAnyOf(ORDER.toString(), ORDER.number())
+                .contains("</html>")
+                .doesNotContain("class=");
+        return email;
+    }
+
+    private static Recipient recipient(MailLanguage language) {
+        return switch (language) {
+            case KO -> HANEUL;
+            case EN -> JANE;
+        };
+    }
+
+    private static MailContent outOfStock() {
+        return new OutOfStock(
+                ORDER,
+                List.of(
+                        new Shortage(WINE, "Château Margaux 2015", 3, 1),
+                        new Shortage(null, null, 1200, 0)));
+    }
+}

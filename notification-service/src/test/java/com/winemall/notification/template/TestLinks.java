@@ -1,0 +1,23 @@
+package com.winemall.notification.template;
+
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.settings.ShopUrl;
+import java.util.Map;
+import org.springframework.mock.env.MockEnvironment;
+
+/// Links signed with the secret of [TestSettings].
+public final class TestLinks {
+
+    private TestLinks() {}
+
+    public static UnsubscribeLinks of(MailSettings settings) {
+        return new UnsubscribeLinks(settings, TestSettings.SHOP, new MockEnvironment());
+    }
+
+    /// Links of a shop with this base URL.
+    public static UnsubscribeLinks at(String shop) {
+        return new UnsubscribeLinks(
+                TestSettings.with(Map.of()), new ShopUrl(shop), new MockEnvironment());
+    }
+}
