@@ -3,6 +3,7 @@
 -- Module orders
 
 create sequence customer_order_number as integer;
+-- last_value has to be a number that no new order can get: see lock_order_numbers.
 select setval('customer_order_number', 1);
 
 -- What customers ordered and what became of it. Lines live and die with their order and are never
@@ -25,10 +26,10 @@ create table customer_order (
 
     -- The merchant's terms and settings at that time.
     terms_version        text,
-    agreed_delivery_cost bigint,
+    agreed_delivery_cost bigint      not null,
     agreed_free_from     bigint,
     vat_percent          numeric,
-    withdrawal_days      integer,
+    withdrawal_days      integer     not null,
 
     -- Its bill.
     lines                jsonb       not null,
@@ -59,13 +60,11 @@ create table customer_order (
 
     -- Its way to the customer.
     fulfilment           jsonb,      -- what the customer has chosen; null if the shop decides
-    delivery_note        text,
     address_changed_at   timestamptz, -- after the payment
     contents_changed_at  timestamptz, -- until staff have compared the box with the order
     box_id               uuid,       -- the first of the orders that travel together
     packed_at            timestamptz,
     carrier              text,
-    tracking_number      text,
     parcels              jsonb,
     withdrawn_numbers    jsonb,      -- of withdrawn shipments, so that an old file does not ship them again
     pickup               jsonb,      -- its stay in a store
@@ -80,10 +79,12 @@ create table customer_order (
         check (status <> 'NOTPAYED' or payment_due_at is not null),
     constraint order_amounts_add_up
         check (discount between 0 and subtotal and delivery_cost >= 0
-               and total - subtotal + discount in (0, delivery_cost)),
-    constraint order_shipment_is_whole check ((carrier is null) = (tracking_number is null)),
+               and total = subtotal - discount + delivery_cost),
+    constraint order_shipment_is_whole check ((carrier is null) = (parcels is null)),
     constraint order_on_its_way_has_a_shipment
         check (status not in ('SHIPPING', 'DELIVERED') or carrier is not null),
+    constraint order_received_has_its_time
+        check (status not in ('DELIVERED', 'COLLECTED') or received_at is not null),
     constraint order_in_store_has_a_pickup
         check (status not in ('READY', 'COLLECTED') or pickup is not null)
 );
@@ -158,7 +159,6 @@ create table payment (
     token           text,       -- what the customer pays with; gone once it was used
     authorize_until timestamptz not null, -- the order's deadline
     captured_at     timestamptz,
-    refunded_at     timestamptz,
     due_at          timestamptz, -- of its next step; null if nothing is to be done
     failures        integer     not null default 0, -- of the provider since the last progress
     last_error      text,
@@ -210,10 +210,7 @@ create table order_reduction (
     message          text,       -- for the customer
     requested_at     timestamptz not null,
     stock_settled_at timestamptz,
-    refunded_at      timestamptz,
     due_at           timestamptz, -- when it is looked after next; null if it is settled
-    failures         integer     not null default 0, -- of the provider since the last progress
-    last_error       text,
     constraint order_reduction_amount_is_not_negative check (amount >= 0)
 );
 
@@ -462,7 +459,7 @@ create index allocation_share_customer on allocation_share (customer_id);
 -- drew how many units. The numbers only give the order of the rows, and have gaps.
 create table allocation_log (
     allocation_id uuid        not null,
-    number        bigint      not null,
+    number        bigint      generated always as identity,
     at            timestamptz not null,
     action        text        not null,
     customer_id   uuid,
@@ -477,9 +474,6 @@ create table allocation_log (
     constraint allocation_log_of_a_sale foreign key (allocation_id) references sale (id)
 );
 
-create sequence allocation_log_number owned by allocation_log.number;
-select setval('allocation_log_number', 1);
-alter table allocation_log alter column number set default nextval('allocation_log_number');
 create index allocation_log_customer on allocation_log (allocation_id, customer_id);
 
 -- How many more units the customers of a release would like. They are granted from what is left.

@@ -6,12 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -24,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class TableOwnersTest {
 
     private static final Path SOURCES = Path.of("src/main/java/com/winemall/order");
-    private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
+    private static final Path SCHEMA = Path.of("src/main/resources/db/migration/V1__schema.sql");
 
     /// The view `sale_order` is what orders offer to sales. The tables of `libs/first-come` belong
     /// to sales.
@@ -69,6 +66,7 @@ class TableOwnersTest {
 
     private static final Pattern STRING =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+    private static final Pattern CREATED = Pattern.compile("create (?:table|view) (\\w+)");
     private static final Pattern READ = Pattern.compile("\\b(?:from|join)\\s+(\\w+)");
     private static final Pattern WRITTEN =
             Pattern.compile("\\b(?:insert into|update|delete from)\\s+(\\w+)");
@@ -110,33 +108,9 @@ class TableOwnersTest {
 
     @Test
     void every_table_has_an_owner() throws IOException {
-        Set<String> tables = new TreeSet<>();
-        var change =
-                Pattern.compile(
-                        "(create|drop) (?:table|view) (\\w+)|alter table (\\w+) rename to (\\w+)");
-        try (var files = Files.list(MIGRATIONS)) {
-            for (var file :
-                    files.sorted(Comparator.comparingInt(TableOwnersTest::version)).toList()) {
-                change.matcher(Files.readString(file)).results().forEach(it -> apply(it, tables));
-            }
-        }
+        var tables = tables(CREATED, Files.readString(SCHEMA)).toList();
 
         assertThat(tables).contains("sale").allMatch(table -> ownerOf(table).isPresent());
-    }
-
-    private static int version(Path migration) {
-        return Integer.parseInt(migration.getFileName().toString().replaceAll("^V|__.*", ""));
-    }
-
-    private static void apply(MatchResult change, Set<String> tables) {
-        if (change.group(1) == null) {
-            tables.remove(change.group(3));
-            tables.add(change.group(4));
-        } else if (change.group(1).equals("create")) {
-            tables.add(change.group(2));
-        } else {
-            tables.remove(change.group(2));
-        }
     }
 
     /// backoffice may read all tables. Orders are written only through their `SqlTable`s.

@@ -206,13 +206,6 @@ class PickupIT {
                 .doesNotContain("Colissimo");
         var file = staff.with("Accept", "text/csv").get("/api/orders?scope=all&q=" + second);
         assertThat(file.content()).contains(order.toString(), "Call first", "5812-0034; " + second);
-
-        // As the version before corrects it.
-        jdbc.sql("update customer_order set tracking_number = '7' where id = :id")
-                .param("id", order.value())
-                .update();
-        assertThat(shop.get(order).at("/shipment/parcels").toString())
-                .isEqualTo("[{\"trackingNumber\":\"7\"}]");
     }
 
     private List<String> earlier(Client of, String field) {

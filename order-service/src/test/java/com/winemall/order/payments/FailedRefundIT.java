@@ -111,24 +111,6 @@ class FailedRefundIT {
         assertThat(act(UUID.randomUUID(), "retry", "{}").code()).isEqualTo("REFUND_NOT_FOUND");
     }
 
-    @Test
-    void a_reduction_of_the_version_before_gets_its_refund() {
-        var order = shop.delivered();
-
-        jdbc.sql(
-                        """
-                        with paid as (update payment set refunded = 5000 where order_id = :order)
-                        insert into order_reduction (
-                            id, order_id, order_version, removed, amount, retained, requested_at, due_at)
-                        values (gen_random_uuid(), :order, 9, '[]', 5000, -5000, now(), now())
-                        """)
-                .param("order", order.value())
-                .update();
-
-        assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(5_000);
-        assertThat(shop.brokenChecks()).isEmpty();
-    }
-
     private OrderId cancelledWith(RefundAnswer answer) {
         var order = shop.paid();
         provider.answerRefunds(order, answer);

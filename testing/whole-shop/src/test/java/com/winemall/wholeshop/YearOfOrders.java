@@ -80,8 +80,9 @@ record YearOfOrders(String order, String customer, String release) {
                                 "case when %s then 'PREPARING' else status end"
                                         .formatted(IS_TO_PACK),
                         "carrier", "case when not %s then carrier end".formatted(IS_TO_PACK),
-                        "tracking_number",
-                                "case when not %s then 'T' || n end".formatted(IS_TO_PACK),
+                        "parcels",
+                                "case when not %s then jsonb_set(parcels, '{0,trackingNumber}', to_jsonb('T' || n)) end"
+                                        .formatted(IS_TO_PACK),
                         "packed_at", "null",
                         "sale_id", "case when n <= 20000 then '%s'::uuid end".formatted(release),
                         "fulfilment",

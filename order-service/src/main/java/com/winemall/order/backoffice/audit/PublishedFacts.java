@@ -32,7 +32,7 @@ class PublishedFacts {
                                select 'ORDER_COLLECTED', received_at
                                where customer_order.status = 'COLLECTED'
                                union all
-                               select 'ORDER_SHIPPED ' || tracking_number, customer_order.updated_at
+                               select 'ORDER_SHIPPED ' || (parcels -> 0 ->> 'trackingNumber'), customer_order.updated_at
                                where customer_order.status = 'SHIPPING'
                                union all
                                select 'ORDER_REFUNDED ' || refund.amount || ' '

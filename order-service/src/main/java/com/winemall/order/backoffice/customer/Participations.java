@@ -123,16 +123,14 @@ class Participations {
                 row.getInt("granted"));
     }
 
-    /// Reads the customer's places in queues, and the refused entries. The previous version of this
-    /// service set no code when it ended a queue with its release, so the query also compares the
-    /// times.
+    /// Reads the customer's places in queues, and the refused entries.
     private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
         Map<UUID, List<Attempt>> attempts = new HashMap<>();
         jdbc.sql(
                         """
                         select pool_id as sale_id, arrived_at as at,
                                case when state = 'WAITING' then 'WAITING'
-                                    when code = 'unserved' or ended_at >= ends_at then 'NOT_SERVED'
+                                    when code = 'unserved' then 'NOT_SERVED'
                                     else 'LEFT'
                                end as result,
                                (select count(*)::integer + 1
@@ -143,7 +141,6 @@ class Participations {
                                ) as position,
                                null::timestamptz as last_sold_at
                         from place
-                        join sale on sale.id = pool_id
                         where person = :customer and state in ('WAITING', 'LEFT')
                         union all
                         select sale_id, decided_at, outcome, null,

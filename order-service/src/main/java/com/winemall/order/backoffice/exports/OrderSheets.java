@@ -224,6 +224,6 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
     }
 
     private static @Nullable BigDecimal vatPercent(Order order) {
-        return order.conditions() == null ? null : order.conditions().vatPercent();
+        return order.conditions().vatPercent();
     }
 }

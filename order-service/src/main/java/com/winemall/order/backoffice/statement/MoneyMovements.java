@@ -8,7 +8,6 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.core.DiscountShares;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.PaymentMode;
@@ -24,18 +23,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads when money was taken and given back.
 @Repository
 public class MoneyMovements {
 
-    /// Missing numbers are allowed, because the lines of older orders lack the newer fields.
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     /// A late charge may have another amount than its payment; its refund tells which.
     private static final String PAID = "coalesce(refund.amount + payment.refunded, payment.amount)";
@@ -57,7 +51,7 @@ public class MoneyMovements {
     /// One statement reads an order with its reductions, so that they fit together.
     private static final String PAID_ORDERS =
             """
-            select customer_order.id, customer_id, sale_id, customer_order.status, lines, discount,
+            select customer_order.id, customer_id, sale_id, customer_order.status, lines,
                    delivery_cost, vat_percent, captured_at, %s as paid, reference,
                    (thresholds ->> 'deliveryFreeFrom')::bigint > 0 as had_free_delivery,
                    (select jsonb_agg(jsonb_build_object('removed', removed, 'amount', amount,
@@ -122,16 +116,12 @@ public class MoneyMovements {
 
     private static PaidOrder paidOrder(ResultSet row) throws SQLException {
         var sale = row.getObject("sale_id", UUID.class);
-        var lines = listOf(row.getString("lines"), LineItem[].class);
-        // The lines of older orders do not have their shares of the discount.
-        long unshared =
-                row.getLong("discount") - lines.stream().mapToLong(LineItem::discount).sum();
         return new PaidOrder(
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 sale == null ? null : new SaleId(sale),
                 OrderStatus.valueOf(row.getString("status")).isEnded(),
-                DiscountShares.add(lines, unshared),
+                listOf(row.getString("lines"), LineItem[].class),
                 row.getLong("delivery_cost"),
                 row.getBoolean("had_free_delivery"),
                 row.getBigDecimal("vat_percent"),

@@ -27,7 +27,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             return false;
         }
         var closed = batch.closedDays();
-        var since = Objects.requireNonNullElse(order.deadlineCountsFrom(), order.placedAt());
+        var since = Objects.requireNonNull(order.deadlineCountsFrom());
         if (!closed.lastEnd().isAfter(since)) {
             return false;
         }

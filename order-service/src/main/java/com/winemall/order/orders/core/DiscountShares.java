@@ -8,13 +8,13 @@ import java.util.function.ToLongFunction;
 
 /// Splits a discount among lines in proportion to their prices. The shares add up to the discount
 /// exactly, and the same lines always get the same shares.
-public final class DiscountShares {
+final class DiscountShares {
 
     private DiscountShares() {}
 
     /// @param discount in minor units, at most the price of all lines; added to what the lines have
     ///   already
-    public static List<LineItem> add(List<LineItem> lines, long discount) {
+    static List<LineItem> add(List<LineItem> lines, long discount) {
         return split(lines, discount, LineItem::price, LineItem::plusCouponShare);
     }
 

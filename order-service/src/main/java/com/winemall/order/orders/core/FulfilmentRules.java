@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core;
 
+import java.util.Objects;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
@@ -231,11 +232,10 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.DELIVERED) {
             return new Outcome.WrongStatus(order);
         }
-        var receivedAt = order.receivedAt();
+        var receivedAt = Objects.requireNonNull(order.receivedAt());
         order.withdrawDelivery(batch.now);
         // The parcel may still be in the shop, with units that were refunded since.
-        if (receivedAt != null
-                && batch.reductions.of(order).stream()
+        if ( batch.reductions.of(order).stream()
                         .anyMatch(it ->
                                 !it.removed().isEmpty()
                                         && !it.requestedAt().isBefore(receivedAt))) {

@@ -57,16 +57,14 @@ public record FulfilmentSettings(
     /// Returns these settings with the delivery cost under which the order was placed.
     FulfilmentSettings asAgreedFor(Order order) {
         var agreed = order.conditions();
-        return agreed == null
-                ? this
-                : new FulfilmentSettings(
-                        pickup,
-                        delivery,
-                        collectWithin,
-                        stores,
-                        agreed.deliveryCost(),
-                        agreed.deliveryFreeFrom(),
-                        countries);
+        return new FulfilmentSettings(
+                pickup,
+                delivery,
+                collectWithin,
+                stores,
+                agreed.deliveryCost(),
+                agreed.deliveryFreeFrom(),
+                countries);
     }
 
     /// Returns the delivery cost that applies unless the order's wines cost enough for free

@@ -489,8 +489,14 @@ public final class Order {
         return state.checkout;
     }
 
-    public @Nullable Conditions conditions() {
-        return state.conditions;
+    /// Returns false for a new order that no [OrderBatch] has placed yet.
+    public boolean isPlaced() {
+        return state.conditions != null;
+    }
+
+    /// Call it only for an order that [#isPlaced].
+    public Conditions conditions() {
+        return Objects.requireNonNull(state.conditions);
     }
 
     public Instant placedAt() {

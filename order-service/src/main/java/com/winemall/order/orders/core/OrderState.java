@@ -22,7 +22,7 @@ public final class OrderState {
     public Instant updatedAt;
     public @Nullable CancelReason reason;
 
-    /// This is null before the order is placed, and for the orders of earlier versions.
+    /// This is null before the order is placed.
     public @Nullable Conditions conditions;
 
     /// The position in the queue for stock, from 1.

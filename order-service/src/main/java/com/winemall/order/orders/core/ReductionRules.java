@@ -293,7 +293,6 @@ public record ReductionRules(Order order, OrderBatch batch) {
         for (var reduction : batch.reductions.of(order)) {
             if (reduction.dueAt() != null && !reduction.dueAt().isAfter(batch.now)) {
                 askForStock(reduction);
-                requestMissingRefund(reduction);
             }
         }
     }
@@ -305,7 +304,6 @@ public record ReductionRules(Order order, OrderBatch batch) {
         for (var reduction : batch.reductions.of(order)) {
             if (reduction.orderVersion() <= orderVersion && reduction.stockSettledAt() == null) {
                 batch.reductions.put(reduction.with(batch.now, null));
-                requestMissingRefund(reduction);
             }
         }
         // The units of an order that has ended meanwhile are counted when its saga ends.
@@ -316,12 +314,6 @@ public record ReductionRules(Order order, OrderBatch batch) {
 
     private boolean isStockSettled() {
         return batch.reductions.of(order).stream().allMatch(Reduction::isStockSettled);
-    }
-
-    /// Requests the refund of a reduction that has none. During a rolling update, the previous
-    /// version of this service stores reductions without their refunds.
-    private void requestMissingRefund(Reduction reduction) {
-        refunds().request(reduction.id().value(), reduction.amount());
     }
 
     /// Deletes what the customer and staff wrote with the reductions.

@@ -109,7 +109,7 @@ public record RestatementRules(Order order, OrderBatch batch) {
                             at,
                             OrderEvents.shipped(order, shipment, false)));
         } else if (order.status() == OrderStatus.COLLECTED) {
-            var collectedAt = Objects.requireNonNullElse(order.receivedAt(), at);
+            var collectedAt = Objects.requireNonNull(order.receivedAt());
             events.add(
                     new Restated(
                             "ORDER_COLLECTED",

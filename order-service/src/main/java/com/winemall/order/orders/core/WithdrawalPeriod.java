@@ -17,11 +17,9 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
         if (order.status() != OrderStatus.DELIVERED && order.status() != OrderStatus.COLLECTED) {
             return new WithdrawalPeriod(order.status() == OrderStatus.SHIPPING, null);
         }
-        // Orders that an older version of this service stored have no time of receipt.
-        var receivedAt = Objects.requireNonNullElse(order.receivedAt(), order.updatedAt());
-        var agreed = order.conditions();
-        var days = agreed == null ? law.withdrawalDays() : agreed.withdrawalDays();
-        var end =
+        var receivedAt = Objects.requireNonNull(order.receivedAt());
+int days = order.conditions().withdrawalDays();
+var end =
                 closed.postpone(
                         new ConsumerLaw(law.country(), law.zone(), days).withdrawalEnd(receivedAt),
                         receivedAt);

@@ -55,7 +55,7 @@ class FormerCustomers extends BatchListener<UserEvent> {
             from former_customer
             join customer_order using (customer_id)
             left join payment on payment.order_id = customer_order.id
-            where (fulfilment ->> 'type' = 'DELIVERY' or delivery_note is not null
+            where (fulfilment ->> 'type' = 'DELIVERY'
                    or cancel_note is not null or cancel_message is not null
                    or exists (select from order_reduction
                               where order_id = customer_order.id

@@ -35,7 +35,6 @@ class JdbcOrderList implements OrderList {
             """
             (right(id::text, 8) = replace(:text, ' ', '')
              or lower(coupon_code) = :text
-             or lower(tracking_number) = :text
              or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
                 @> to_jsonb(:text::text))
             """;
@@ -43,18 +42,11 @@ class JdbcOrderList implements OrderList {
     private static final String HAS_TEXT =
             """
             (lower(coupon_code) = :text
-             or lower(tracking_number) = :text
              or lower(jsonb_path_query_array(parcels, '$[*].trackingNumber')::text)::jsonb
                 @> to_jsonb(:text::text)
              or strpos(lower(jsonb_path_query_array(lines, '$[*].name')::text), :text) > 0
              or strpos(lower(jsonb_path_query_array(lines, '$[*].nameKo')::text), :text) > 0)
             """;
-
-    /// Is the SQL form of [Order#isRefunded]. The column alone is not enough, because the previous
-    /// version of this service does not set it.
-    private static final String IS_REFUNDED =
-            "(refunded or subtotal = 0 and replaces is null"
-                    + " and status in ('SHIPPING', 'DELIVERED', 'COLLECTED'))";
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -111,8 +103,7 @@ class JdbcOrderList implements OrderList {
     }
 
     /// Returns the highest order number up to which no new order can appear, because no open
-    /// transaction can still commit one (see migration V60). The sequence must be read before the
-    /// locks.
+    /// transaction can still commit one (see ADR 36). The sequence must be read before the locks.
     private int settled() {
         int last =
                 jdbc.sql("select last_value from customer_order_number")
@@ -204,7 +195,7 @@ class JdbcOrderList implements OrderList {
                                 ? ""
                                 : " and placed_at < :end::timestamptz");
         if (search.refunded() != null) {
-            filter += " and " + (search.refunded() ? "" : "not ") + IS_REFUNDED;
+            filter += search.refunded() ? " and refunded" : " and not refunded";
         }
         return search.text() == null
                 ? filter

@@ -162,7 +162,7 @@ class JdbcOrders implements Orders {
     public List<Delivery> deliveriesOf(CustomerId customer) {
         return jdbc.sql(
                         """
-                        select id, fulfilment, delivery_note from customer_order
+                        select id, fulfilment from customer_order
                         where customer_id = :customer and fulfilment ->> 'type' = 'DELIVERY'
                         order by id desc
                         """)
@@ -227,7 +227,7 @@ class JdbcOrders implements Orders {
                         """
                         select id from customer_order
                         where due_at is not null and status in ('NOTPAYED', 'READY')
-                          and coalesce(deadline_counts_from, placed_at) < :time
+                          and deadline_counts_from < :time
                         limit :max
                         """)
                 .param("time", utc(time))

@@ -41,11 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Orders as rows of `customer_order`.
 final class OrderRows {
 
-    /// Missing numbers are allowed, because the lines of older orders lack the newer fields.
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     static final SqlTable<Order> PLACED =
             new SqlTable<>(
@@ -81,22 +77,21 @@ final class OrderRows {
                             column(
                                     "agreed_delivery_cost",
                                     "bigint",
-                                    it -> convert(it.conditions(), Conditions::deliveryCost)),
+                                    it -> it.conditions().deliveryCost()),
                             column(
                                     "agreed_free_from",
                                     "bigint",
-                                    it -> convert(it.conditions(), Conditions::deliveryFreeFrom)),
+                                    it -> it.conditions().deliveryFreeFrom()),
                             column(
                                     "vat_percent",
                                     "numeric",
-                                    it -> convert(it.conditions(), Conditions::vatPercent)),
+                                    it -> it.conditions().vatPercent()),
                             column(
                                     "withdrawal_days",
                                     "integer",
-                                    it -> convert(it.conditions(), Conditions::withdrawalDays)),
+                                    it -> it.conditions().withdrawalDays()),
                             column("traceparent", "text", it -> it.checkout().traceparent()),
-                            column("fulfilment", "jsonb", OrderRows::fulfilmentJson),
-                            column("delivery_note", "text", OrderRows::note),
+                            column("fulfilment", "jsonb", it -> json(it.fulfilment())),
                             column("terms_version", "text", it -> it.checkout().termsVersion())));
 
     static final SqlTable<Order> CHANGED =
@@ -131,10 +126,6 @@ final class OrderRows {
                                     "text",
                                     it -> convert(it.shipment(), Shipment::carrier)),
                             column(
-                                    "tracking_number",
-                                    "text",
-                                    it -> convert(it.shipment(), Shipment::trackingNumber)),
-                            column(
                                     "parcels",
                                     "jsonb",
                                     it -> json(convert(it.shipment(), Shipment::parcels))),
@@ -145,8 +136,7 @@ final class OrderRows {
                                             it.withdrawnNumbers().isEmpty()
                                                     ? null
                                                     : json(it.withdrawnNumbers())),
-                            column("fulfilment", "jsonb", OrderRows::fulfilmentJson),
-                            column("delivery_note", "text", OrderRows::note),
+                            column("fulfilment", "jsonb", it -> json(it.fulfilment())),
                             column("address_changed_at", "timestamptz", Order::addressChangedAt),
                             column("box_id", "uuid", Order::boxId),
                             column("packed_at", "timestamptz", Order::packedAt),
@@ -181,7 +171,7 @@ final class OrderRows {
     static Order order(ResultSet row, int number) throws SQLException {
         var bill =
                 new Bill(
-                        lines(row),
+                        List.of(JSON.readValue(row.getString("lines"), LineItem[].class)),
                         row.getLong("subtotal"),
                         row.getLong("discount"),
                         row.getLong("delivery_cost"));
@@ -224,13 +214,8 @@ final class OrderRows {
         return new Order(placement(row), state);
     }
 
-    private static @Nullable Conditions conditions(ResultSet row) throws SQLException {
-        var deliveryCost = row.getObject("agreed_delivery_cost", Long.class);
-        return deliveryCost == null
-                ? null
-                : new Conditions(
-                        deliveryCost,
-                        row.getObject("agreed_free_from", Long.class),
+    private static Conditions conditions(ResultSet row) throws SQLException {
+        return new Conditions(row.getLong("agreed_delivery_cost"), row.getObject("agreed_free_from", Long.class),
                         row.getBigDecimal("vat_percent"),
                         row.getInt("withdrawal_days"));
     }
@@ -266,10 +251,10 @@ final class OrderRows {
     }
 
     static @Nullable Fulfilment fulfilment(ResultSet row) throws SQLException {
-        var note = row.getString("delivery_note");
+        
         return convert(
                 row.getString("fulfilment"),
-                it -> JSON.readValue(it, Fulfilment.class).withNote(note));
+                it -> JSON.readValue(it, Fulfilment.class));
     }
 
     private static Thresholds thresholds(ResultSet row) throws SQLException {
@@ -286,36 +271,16 @@ final class OrderRows {
         return numbers == null ? List.of() : List.of(JSON.readValue(numbers, String[].class));
     }
 
-    /// Uses `parcels` only if it agrees with `tracking_number`. The previous version of this
-    /// service corrects a shipment without updating `parcels`, which is then outdated.
     private static @Nullable Shipment shipment(ResultSet row) throws SQLException {
         var carrier = row.getString("carrier");
         if (carrier == null) {
             return null;
         }
-        var first = row.getString("tracking_number");
-        var parcels = convert(row.getString("parcels"), it -> JSON.readValue(it, Parcel[].class));
-        return parcels != null && parcels[0].trackingNumber().equals(first)
-                ? new Shipment(carrier, List.of(parcels))
-                : new Shipment(carrier, first);
-    }
-
-    private static @Nullable String fulfilmentJson(Order order) {
-        return json(convert(order.fulfilment(), it -> it.withNote(null)));
-    }
-
-    private static @Nullable String note(Order order) {
-        return convert(order.fulfilment(), Fulfilment::note);
+        return new Shipment(carrier, List.of(JSON.readValue(row.getString("parcels"), Parcel[].class)));
     }
 
     private static @Nullable String json(@Nullable Object value) {
         return convert(value, JSON::writeValueAsString);
-    }
-
-    private static List<LineItem> lines(ResultSet row) throws SQLException {
-        var lines = List.of(JSON.readValue(row.getString("lines"), LineItem[].class));
-        long shared = lines.stream().mapToLong(LineItem::discount).sum();
-        return DiscountShares.add(lines, row.getLong("discount") - shared);
     }
 
     private static <S, T> @Nullable T convert(

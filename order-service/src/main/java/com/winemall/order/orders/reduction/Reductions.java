@@ -20,18 +20,13 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The table `order_reduction`.
 @Repository
 class Reductions implements OrderTable<Reduction> {
 
-    /// Missing numbers are allowed, because the lines of older reductions lack the newer fields.
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final SqlTable<Reduction> TABLE =
             new SqlTable<>(

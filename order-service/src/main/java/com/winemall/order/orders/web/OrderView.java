@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// An order in answers. Amounts are in minor units.
 ///
 /// @param termsVersion of the merchant's terms that the customer was shown
-/// @param conditions under which it was placed; absent for orders of earlier versions
+/// @param conditions under which it was placed; may be absent in the answer that accepts it
 /// @param placedBy the member of staff who placed it at the customer's request
 /// @param pickupCode for the customer of an order that is READY. Staff ask the customer for it.
 /// @param hold why it is not sent or handed over
@@ -109,7 +109,7 @@ public record OrderView(
                         ? order.pickup().code()
                         : null,
                 order.checkout().termsVersion(),
-                order.conditions(),
+                order.isPlaced() ? order.conditions() : null,
                 placedBy == null ? null : placedBy.name(),
                 order.hold(),
                 order.addressChangedAt(),

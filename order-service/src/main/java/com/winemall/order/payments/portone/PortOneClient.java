@@ -60,14 +60,8 @@ final class PortOneClient {
         return order.toString().replace("-", "");
     }
 
-    /// Looks up the payment of an order. It also tries the order's id with hyphens, which earlier
-    /// versions of this service used as the payment's id.
     Reply payment(OrderId order) {
-        var reply = payment(paymentId(order));
-        return isUnknownPayment(reply) ? payment(order.toString()) : reply;
-    }
-
-    private Reply payment(String id) {
+        var id = paymentId(order);
         return http.send(it -> it.get().uri("/payments/{id}?storeId={storeId}", id, storeId));
     }
 

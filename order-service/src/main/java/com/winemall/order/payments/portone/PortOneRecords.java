@@ -64,9 +64,8 @@ final class PortOneRecords {
                 !payment.path("channel").path("type").asString("").equals("LIVE"));
     }
 
-    /// Returns the refunds by their names. Earlier versions of this service repeated a failed
-    /// cancellation under the same name, so a name may occur twice; the one that did not fail
-    /// counts.
+    /// Returns the refunds by their names. PortOne does not keep these names unique. If one occurs
+    /// twice, the cancellation that did not fail counts.
     private static Map<String, RefundAnswer> refunds(JsonNode payment) {
         return payment.path("cancellations")
                 .valueStream()

@@ -146,9 +146,8 @@ class SimulatorProvider implements PaymentProvider {
         var body = Map.of("amount", request.amount(), "name", request.name());
         var reply = post(charge, "refund", charge.key("refund") + "/" + request.name(), body);
         if (reply.isDone()) {
-            // The provider repeats its first answer. For a refund from an earlier version, that
-            // answer does not contain the refund's name.
-            return refunds(reply.body()).getOrDefault(request.name(), new Refunded());
+            return refunds(reply.body())
+                    .getOrDefault(request.name(), new Unknown("an answer without the refund"));
         }
         if (!reply.isRefused()) {
             return reply.unknown();
@@ -235,7 +234,7 @@ class SimulatorProvider implements PaymentProvider {
                 .orElseGet(() -> new Unknown("an intent without a status we know"));
     }
 
-    /// Intents of earlier versions have no currency.
+    /// An intent that was voided before any authorisation has no currency.
     private PaymentMode mode(JsonNode intent) {
         return new PaymentMode(
                 intent.at("/terms/currency").asString(mode.get().currency()),

@@ -27,7 +27,6 @@ import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -235,22 +234,6 @@ class ReductionRulesTest {
                                         1L,
                                         true)))
                 .hasOnlyElementsOfType(Outcome.NotPossible.class);
-    }
-
-    @Test
-    void a_reduction_of_the_version_before_gets_its_refund() {
-        for (var next :
-                List.<Consumer<StoredOrder>>of(
-                        it -> repeatAt(it, 30),
-                        it -> it.after(new OrderStockReduced(ID, 5, CUSTOMER, 9)))) {
-            var it = anOrder().paid();
-            cancel(it, THE_BAROLO);
-            it.refunds.clear();
-
-            next.accept(it);
-
-            assertThat(it.batch.refundCalls()).extracting(Refund::amount).containsExactly(19_750L);
-        }
     }
 
     private static StoredOrder repeatAt(StoredOrder it, int seconds) {

@@ -123,7 +123,7 @@ class RefundTest {
     }
 
     @Test
-    void the_last_refund_of_an_order_has_the_name_that_earlier_versions_gave_it() {
+    void the_last_refund_of_an_order_is_named_rest() {
         var last = Refund.requested(ID, new OrderId(ID), 55_000, NOON, NOON);
 
         assertThat(last.answerIn(paid(0, Map.of("rest", new RefundPending())), List.of()))

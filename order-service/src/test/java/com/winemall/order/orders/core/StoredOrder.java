@@ -211,7 +211,9 @@ public final class StoredOrder {
 
     /// One transaction that has locked another order, too.
     <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
-        var sources =
+        var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, law, vat);
+if (!order.isPlaced()) { order.agree(settings.conditions()); }
+var sources =
                 new OrderBatch.Sources(
                         _ -> Stream.ofNullable(payment).toList(),
                         _ -> Stream.ofNullable(extension).toList(),
@@ -226,8 +228,7 @@ public final class StoredOrder {
         batch =
                 new OrderBatch(
                         now,
-                        new OrderSettings(
-                                TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, law, vat),
+                        settings,
                         () -> new UUID(2, ++ids),
                         List.of(reread(order), reread(other.order)),
                         sources);

@@ -57,7 +57,7 @@ class CustomerLeftIT {
         assertThat(shop.get(contract).has("fulfilment")).isTrue();
         assertThat(
                         jdbc.sql(
-                                        "select id from customer_order where customer_id = :id and delivery_note is not null")
+                                        "select id from customer_order where customer_id = :id and fulfilment ->> 'note' is not null")
                                 .param("id", shop.customer.id().value())
                                 .query(UUID.class)
                                 .list())
@@ -208,8 +208,8 @@ class CustomerLeftIT {
                         """
                         insert into payment (
                             order_id, amount, status, attempt, authorize_until, captured_at,
-                            refunded_at, updated_at)
-                        values (:id, 0, 'RETURNED', 1, now(), now(), now(), now())
+                            updated_at)
+                        values (:id, 0, 'RETURNED', 1, now(), now(), now())
                         """)
                 .param("id", order.value())
                 .update();

@@ -76,7 +76,6 @@ class PortOneProviderTest {
     private static final RefundRequest PART = new RefundRequest("r-1", 5_000, 55_000);
 
     private static final String PAYMENT = "GET /payments/" + ID;
-    private static final String WITH_HYPHENS = "GET /payments/" + ORDER;
     private static final String CONFIRM = "POST /payments/" + ID + "/confirm";
     private static final String CANCEL = "POST /payments/" + ID + "/cancel";
     private static final Duration PATIENT = Duration.ofSeconds(10);
@@ -203,7 +202,6 @@ class PortOneProviderTest {
         portOne.answer(PAYMENT, 200, payment("PAID", 55_000, 0, ""));
         portOne.answer(PAYMENT, 200, payment("READY", 55_000, 0, ""));
         portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
-        portOne.answer(WITH_HYPHENS, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
 
         assertThat(provider.release(CHARGE)).isEqualTo(new AlreadyCaptured());
         assertThat(provider.release(CHARGE)).isEqualTo(new Released());
@@ -257,15 +255,6 @@ class PortOneProviderTest {
                                 .begin(CHARGE, URI.create("https://shop.example"));
 
         assertThat(page.parameters()).containsEntry("cashReceiptType", "PERSONAL");
-    }
-
-    @Test
-    void a_payment_of_an_earlier_version_is_found_under_its_own_id() {
-        portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
-        portOne.answer(
-                WITH_HYPHENS, 200, payment("PAID", 55_000, 0, "").replace(ID, ORDER.toString()));
-
-        assertThat(((Intent) provider.find(CHARGE)).reference()).isEqualTo(ORDER.toString());
     }
 
     @ParameterizedTest
@@ -350,7 +339,6 @@ class PortOneProviderTest {
     void what_is_not_decided_yet_is_unknown() {
         portOne.answer(PAYMENT, 200, payment("PAY_PENDING", 55_000, 0, ""));
         portOne.answer(PAYMENT, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
-        portOne.answer(WITH_HYPHENS, 404, refusedConfirmation("PAYMENT_NOT_FOUND"));
 
         assertThat(provider.find(CHARGE)).isEqualTo(new Unknown("PAY_PENDING"));
         assertThat(provider.find(CHARGE)).isEqualTo(new NotKnown());

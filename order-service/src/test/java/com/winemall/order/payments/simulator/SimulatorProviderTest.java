@@ -75,7 +75,8 @@ class SimulatorProviderTest {
 
     @Test
     void each_call_succeeds_with_a_key_that_a_repetition_has_too() {
-        answerAllPosts(200, "{}");
+        answerAllPosts(
+                200, "{\"aftermath\":{\"refunds\":[{\"name\":\"r-1\",\"status\":\"SUCCEEDED\"}]}}");
 
         assertThat(provider.authorize(CHARGE, CARD)).isEqualTo(new Authorized(ORDER.toString()));
         assertThat(provider.capture(CHARGE)).isEqualTo(new Captured());
