@@ -9,7 +9,6 @@ import com.winemall.order.orders.core.OrderDispute;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.PaymentExtension;
 import com.winemall.order.orders.core.Reduction;
-import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.messaging.Outgoing;
@@ -43,7 +42,7 @@ public class OrderBatches {
     private final Orders orders;
     private final OrderTable<PaymentExtension> extensions;
     private final OrderTable<Reduction> reductions;
-    private final OrderTable<Refund> refunds;
+    private final Refunds refunds;
     private final OrderTable<OrderDispute> disputes;
     private final OrderTable<Withdrawal> withdrawals;
     private final Outbox outbox;
@@ -58,7 +57,7 @@ public class OrderBatches {
             Orders orders,
             OrderTable<PaymentExtension> extensions,
             OrderTable<Reduction> reductions,
-            OrderTable<Refund> refunds,
+            Refunds refunds,
             OrderTable<OrderDispute> disputes,
             OrderTable<Withdrawal> withdrawals,
             Outbox outbox,
@@ -159,6 +158,7 @@ public class OrderBatches {
         extensions.store(batch.changedExtensions());
         reductions.store(batch.changedReductions());
         refunds.store(batch.changedRefunds());
+        refunds.book(batch.returnedMoney());
         disputes.store(batch.changedDisputes());
         withdrawals.store(batch.changedWithdrawals());
         outbox.add(messages(batch));

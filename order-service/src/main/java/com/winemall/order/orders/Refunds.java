@@ -3,6 +3,7 @@ package com.winemall.order.orders;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
+import com.winemall.order.orders.core.ReturnedMoney;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Stored refunds. These methods read and lease them without locking their orders.
 public interface Refunds extends OrderTable<Refund> {
+
+    /// Adds entries to the ledger, in the transaction that stores their refunds or disputes.
+    void book(List<ReturnedMoney> entries);
 
     Optional<Refund> find(UUID id);
 

@@ -38,6 +38,7 @@ public final class OrderBatch {
     final List<Refund> refundCalls = new ArrayList<>();
     final List<Order> paid = new ArrayList<>();
     final List<Order> undone = new ArrayList<>();
+    private final List<ReturnedMoney> returnedMoney = new ArrayList<>();
     private final List<Order> partlyReturned = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
@@ -156,6 +157,15 @@ public final class OrderBatch {
 
     public List<Withdrawal> changedWithdrawals() {
         return withdrawals.changed();
+    }
+
+    void book(Order order, ReturnedMoney.Kind kind, long amount) {
+        returnedMoney.add(new ReturnedMoney(now, order.id(), kind, amount));
+    }
+
+    /// Returns the entries that the caller adds to the ledger.
+    public List<ReturnedMoney> returnedMoney() {
+        return returnedMoney;
     }
 
     /// Returns the events that the caller adds to the outbox.

@@ -1,5 +1,6 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.order.orders.core.ReturnedMoney.Kind;
 import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,7 +68,8 @@ public record RefundRules(Order order, OrderBatch batch) {
     private Refund change(Refund before, Refund after) {
         if (after.state() != before.state()) {
             order.nextVersion(batch.now);
-            switch (after.state()) {
+            book(before, after);
+switch (after.state()) {
                 case REFUNDED, SETTLED ->
                         batch.events.add(
                                 OrderEvents.refunded(
@@ -85,6 +87,23 @@ public record RefundRules(Order order, OrderBatch batch) {
             }
         }
         return batch.refunds.put(after);
+    }
+
+    private void book(Refund before, Refund after) {
+        if (before.state() == RefundState.REFUNDED) {
+            batch.book(order, Kind.REFUND, -before.amount());
+        }
+        switch (after.state()) {
+            case REFUNDED -> batch.book(order, Kind.REFUND, after.amount());
+            case SETTLED -> batch.book(order, Kind.REFUND_BY_STAFF, after.amount());
+            // A chargeback is booked with its dispute.
+            case REQUESTED, ACCEPTED, HELD, FAILED, CHARGED_BACK -> {}
+        }
+    }
+
+    /// Returns the sum of the refunds that the provider has confirmed, in minor units.
+    long confirmedAmount() {
+        return batch.refunds.of(order).stream().filter(it -> it.state() == RefundState.REFUNDED).mapToLong(Refund::amount).sum();
     }
 
     boolean isNothingKept() {

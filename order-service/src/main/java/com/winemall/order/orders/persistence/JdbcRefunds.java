@@ -8,6 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
+import com.winemall.order.orders.core.ReturnedMoney;
 import com.winemall.starter.jdbc.SqlTable;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `refund`. Only `due_at` changes without the lock of the order.
+/// The tables `refund` and `returned_money`. Only `due_at` changes without the lock of the order.
 @Repository
 class JdbcRefunds implements Refunds {
 
@@ -41,6 +42,15 @@ class JdbcRefunds implements Refunds {
                             column("since", "timestamptz", Refund::since),
                             column("due_at", "timestamptz", Refund::dueAt)));
 
+    private static final SqlTable<ReturnedMoney> LEDGER =
+            new SqlTable<>(
+                    "returned_money",
+                    "order_id",
+                    List.of(
+                            column("at", "timestamptz", ReturnedMoney::at),
+                            column("order_id", "uuid", ReturnedMoney::orderId),
+                            column("kind", "text", ReturnedMoney::kind),
+                            column("amount", "bigint", ReturnedMoney::amount)));
     private static final String COLUMNS = TABLE.names();
     private static final RowMapper<Refund> ROW = new SimplePropertyRowMapper<>(Refund.class);
 
@@ -69,6 +79,13 @@ class JdbcRefunds implements Refunds {
     @Override
     public void store(List<Refund> rows) {
         TABLE.store(jdbc, rows);
+    }
+
+    @Override
+    public void book(List<ReturnedMoney> entries) {
+        if (!entries.isEmpty()) {
+            jdbc.sql(LEDGER.insert()).params(LEDGER.parameters(entries)).update();
+        }
     }
 
     @Override

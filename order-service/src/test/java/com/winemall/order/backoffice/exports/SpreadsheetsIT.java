@@ -10,6 +10,10 @@ import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.KnownMembers;
 import com.winemall.spreadsheets.XlsxWriter;
@@ -17,6 +21,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -147,16 +152,20 @@ class SpreadsheetsIT {
     @Test
     void a_month_that_is_over_stays_as_it_was_when_a_refund_comes_back() throws IOException {
         var order = shop.delivered();
-        shop.refund(order, 5_000);
+        var refund = shop.refund(order, 5_000).text("id");
         shop.awaitRefunds(order, "REFUNDED");
         move("returned_money set at", "order_id", order, "2003-01-15T00:00:00Z");
 
+        provider.endRefunds(order, new RefundFailed("expired_or_canceled_card"));
+        shop.report(order);
+        shop.awaitRefunds(order, "FAILED");
+        shop.admin
+                .post(
+                        "/api/payments/refunds/" + refund + "/settlement",
+                        "{\"settlement\":\"in cash\"}")
+                .expect(200);
         jdbc.sql(
-                        """
-                        update refund
-                        set state = 'SETTLED', settlement = 'in cash', since = '2003-02-15Z'
-                        where order_id = :id
-                        """)
+                        "update returned_money set at = '2003-02-15Z' where order_id = :id and at > '2003-02-01Z'")
                 .param("id", order.value())
                 .update();
 
@@ -168,17 +177,25 @@ class SpreadsheetsIT {
     }
 
     @Test
-    void a_chargeback_counts_when_it_is_decided_and_without_what_was_refunded() throws IOException {
+    void a_chargeback_counts_when_it_is_decided_and_without_what_was_refunded(
+            @Autowired OrderBatches batches) throws IOException {
         var order = shop.delivered();
         shop.refund(order, 9_000);
         shop.awaitRefunds(order, "REFUNDED");
-        jdbc.sql(
-                        """
-                        insert into dispute (order_id, id, status, amount, reason, opened_at, decided_by)
-                        values (:id, 'dp_1', 'LOST', 79000, 'unknown', '2004-01-15Z', 'Kim')
-                        """)
-                .param("id", order.value())
-                .update();
+        var dispute =
+                new Dispute(
+                        "dp_1",
+                        DisputeStatus.OPEN,
+                        79_000,
+                        "unknown",
+                        null,
+                        Instant.parse("2004-01-15T00:00:00Z"));
+        batches.change(
+                order,
+                it -> {
+                    it.disputes().update(List.of(dispute));
+                    return it.disputes().decide(DisputeStatus.LOST, "Kim");
+                });
         jdbc.sql("delete from dispute where order_id = :id").param("id", order.value()).update();
         var today = LocalDate.now(ZoneOffset.UTC);
 

@@ -11,6 +11,8 @@ import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.ReturnedMoney.Kind;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +48,21 @@ class DisputeRulesTest {
                 .extracting(Dispute::amount, Dispute::openedAt)
                 .containsExactly(5_000L, NOON);
         assertThat(it.disputed(open(5_000, DUE.plusSeconds(1))).batch.events()).hasSize(1);
+    }
+
+    @Test
+    void the_ledger_has_a_chargeback_without_what_was_refunded_and_reverses_it_if_the_shop_wins() {
+        it.refund(StoredOrder.BAROLO, 1, true);
+        var refund = it.batch.refundCalls().getFirst();
+        it.then(locked -> locked.refunds().answered(refund, new Refunded()));
+        assertThat(it.disputed(dispute(DisputeStatus.OPEN)).batch.returnedMoney()).isEmpty();
+
+        it.then(locked -> locked.disputes().decide(DisputeStatus.LOST, "Lee"));
+
+        assertThat(it.batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, 59_250));
+        assertThat(it.disputed(dispute(DisputeStatus.CLOSED)).batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(NOON, StoredOrder.ID, Kind.CHARGEBACK, -59_250));
     }
 
     @Test

@@ -16,6 +16,7 @@ import com.winemall.order.orders.core.PaymentProvider.RefundDue;
 import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
 import com.winemall.order.orders.core.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.ReturnedMoney.Kind;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,21 @@ class RefundRulesTest {
         answer(new RefundFailed("card closed"));
 
         assertThat(it.event(OrderEvent.RefundFailed.class).wasConfirmed()).isTrue();
+    }
+
+    @Test
+    void the_ledger_reverses_a_refund_that_fails_later_and_has_what_staff_pay_instead() {
+        requested();
+
+        assertThat(answer(new RefundPending()).batch.returnedMoney()).isEmpty();
+        assertThat(answer(new Refunded()).batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND, TOTAL));
+        assertThat(answer(new Refunded()).batch.returnedMoney()).isEmpty();
+        assertThat(answer(new RefundFailed("card closed")).batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND, -TOTAL));
+        settle();
+        assertThat(it.batch.returnedMoney())
+                .containsExactly(new ReturnedMoney(it.now, ID, Kind.REFUND_BY_STAFF, TOTAL));
     }
 
     @Test

@@ -362,8 +362,7 @@ var sources =
                                 batch.changedReductions(),
                                 batch.changedRefunds(),
                                 batch.changedDisputes(),
-                                batch.changedWithdrawals(),
-                                batch.events()))
+                                batch.changedWithdrawals(), batch.returnedMoney(), batch.events()))
                 .allMatch(List::isEmpty);
     }
 
