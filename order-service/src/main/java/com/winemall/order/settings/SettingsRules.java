@@ -85,7 +85,7 @@ class SettingsRules {
     }
 
     private void requireUploaded(String field, @Nullable String name) {
-        if (name != null && pictures.find(name).isEmpty()) {
+        if (name != null && pictures.findOneByName(name).isEmpty()) {
             throw ProblemException.invalid(
                     field, "must be a name from POST /api/settings/pictures");
         }

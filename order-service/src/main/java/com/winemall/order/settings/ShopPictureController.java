@@ -23,13 +23,17 @@ class ShopPictureController {
     @Operation(summary = "Upload a logo or a picture for the first page")
     @PostMapping(path = "/api/settings/pictures", consumes = "image/*")
     UploadedPicture upload(@RequestBody byte[] file) {
-        return new UploadedPicture(pictures.add(Photo.of(file)));
+        var picture = Photo.of(file);
+        var name = ShopPicture.nameOf(picture);
+        pictures.add(name, picture.type(), picture.content());
+        return new UploadedPicture(name);
     }
 
     /// Gateways read a picture here, as JSON, and keep it. The path has no route from outside.
     @GetMapping("/shop-pictures/{name}")
     Photo find(@PathVariable String name) {
-        return pictures.find(name)
+        return pictures.findOneByName(name)
+                .map(ShopPicture::photo)
                 .orElseThrow(() ->
                         new ProblemException(
                                 CommonProblem.NOT_FOUND, "The shop has no such picture"));

@@ -100,7 +100,7 @@ public class Holidays implements NotificationListener {
 
     private void change(Consumer<HolidayPlan> change) {
         transaction.executeWithoutResult(_ -> {
-            var plan = plans.findOneById(HolidayPlan.THE_ONE);
+            var plan = plans.findLockedById(HolidayPlan.THE_ONE);
             keep(plan.holiday());
             change.accept(plan);
             notifications.send(CHANNEL, List.of("changed"));
@@ -112,8 +112,8 @@ public class Holidays implements NotificationListener {
     private void keep(@Nullable Holiday replaced) {
         var now = clock.instant();
         if (replaced != null && replaced.from().isBefore(now)) {
-            past.add(
-                    new HolidayPeriod(
+            past.save(
+                    new PastHoliday(
                             replaced.from(), replaced.includes(now) ? now : replaced.until()));
         }
     }
@@ -135,7 +135,10 @@ public class Holidays implements NotificationListener {
         // The plan is read first and set last, so that a holiday that has just been replaced is
         // never missing.
         var planned = plans.findOneById(HolidayPlan.THE_ONE).holiday();
-        earlier = past.endedAfter(clock.instant().minus(REMEMBERED));
+        earlier =
+                past.findByOpenAtAfterOrderByClosedAt(clock.instant().minus(REMEMBERED)).stream()
+                        .map(PastHoliday::period)
+                        .toList();
         known = planned;
         isRead = true;
     }
