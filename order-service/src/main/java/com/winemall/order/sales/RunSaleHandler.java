@@ -75,8 +75,11 @@ public class RunSaleHandler {
     private static Function<LockedSale, Optional<Refusal>> replanning(
             Function<Sale, SalePlan> change) {
         return locked ->
-                locked.replan(
-                        locked.isOver() ? locked.current().plan() : change.apply(locked.current()));
+                locked.planning()
+                        .replan(
+                                locked.isOver()
+                                        ? locked.current().plan()
+                                        : change.apply(locked.current()));
     }
 
     /// Waits for product-service's answer to a change. If the change asked for more units, it is
@@ -148,22 +151,25 @@ public class RunSaleHandler {
                 id,
                 "sale cancelled",
                 locked -> {
-                    locked.cancel(message);
+                    locked.cancelling().cancel(message);
                     return Optional.empty();
                 });
     }
 
     /// Does not wait for product-service, whose stock follows within moments.
     public Optional<Outcome> writeOff(SaleId id, int units, String reason) {
-        return command(id, "units of a sale written off", locked -> locked.writeOff(units, reason));
+        return command(
+                id,
+                "units of a sale written off",
+                locked -> locked.planning().writeOff(units, reason));
     }
 
     public Optional<Outcome> delete(SaleId id, String staff) {
-        return command(id, "sale deleted", locked -> locked.delete(staff));
+        return command(id, "sale deleted", locked -> locked.cancelling().delete(staff));
     }
 
     public Optional<Outcome> choose(SaleId id, Leftover leftover) {
-        return command(id, "leftover chosen", locked -> locked.choose(leftover));
+        return command(id, "leftover chosen", locked -> locked.closing().choose(leftover));
     }
 
     /// Stops admitting customers to a release. Its entries and its queue stay as they are.

@@ -142,7 +142,7 @@ public class SaleChanges implements DueRows {
 
     private void apply(AllotmentReply reply) {
         var sale = lock(reply.eventId());
-        boolean isApplied = decide(sale, locked -> locked.apply(reply));
+        boolean isApplied = decide(sale, locked -> locked.allotment().apply(reply));
         log.atInfo()
                 .addKeyValue("eventId", sale.id())
                 .addKeyValue("reply", reply)
@@ -164,7 +164,7 @@ public class SaleChanges implements DueRows {
     private void takeTransfer(Sale release, int granted) {
         int units = granted - release.shrinkage().units();
         if (release.plan().quantity() < units
-                && decide(release, it -> it.replan(release.plan().withQuantity(units)))
+                && decide(release, it -> it.planning().replan(release.plan().withQuantity(units)))
                         .isPresent()) {
             log.atWarn()
                     .addKeyValue("eventId", release.id())
@@ -177,7 +177,7 @@ public class SaleChanges implements DueRows {
     /// This also works for a sale that was deleted.
     @Transactional
     public void repeatRequest(SaleId id) {
-        apply(lock(id), LockedSale::repeatRequest);
+        apply(lock(id), locked -> locked.allotment().repeatRequest());
     }
 
     /// Locks a release before its pool is locked to be settled.
@@ -188,7 +188,7 @@ public class SaleChanges implements DueRows {
 
     @Transactional
     public void admissionsStored(SaleId release) {
-        apply(lock(release), LockedSale::admissionsStored);
+        apply(lock(release), locked -> locked.closing().admissionsStored());
     }
 
     @Override

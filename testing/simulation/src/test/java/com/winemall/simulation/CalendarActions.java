@@ -127,7 +127,7 @@ final class CalendarActions {
         var kind = turn.oneOf(List.of(SaleKind.values()));
         var sale = turn.shop().sales.get(kind);
         if (sale != null && turn.chance(40)) {
-            turn.shop().run(sale.change(it -> it.cancel("Corked.")));
+            turn.shop().run(sale.change(it -> it.cancelling().cancel("Corked.")));
             turn.tell("The merchant calls the %s off.", kind.name().toLowerCase(Locale.ROOT));
         }
     }

@@ -123,7 +123,7 @@ final class SaleWorld {
         }
         network.at(
                 START.plus(TROUBLE),
-                () -> network.act(() -> sale.change(it -> it.choose(Leftover.FOR_SALE))));
+                () -> network.act(() -> sale.change(it -> it.closing().choose(Leftover.FOR_SALE))));
         tick();
         network.runUntil(START.plus(LIFE));
         nothingIsLost();
@@ -213,8 +213,8 @@ final class SaleWorld {
                 isClosedEarly = true;
                 yield sale.change(LockedSale::close);
             }
-            case 1 -> sale.change(it -> it.delete(STAFF));
-            default -> sale.change(it -> it.cancel("Corked."));
+            case 1 -> sale.change(it -> it.cancelling().delete(STAFF));
+            default -> sale.change(it -> it.cancelling().cancel("Corked."));
         };
     }
 
@@ -228,7 +228,7 @@ final class SaleWorld {
 
     private void askForMore(LockedSale locked) {
         var it = locked.current().plan();
-        locked.replan(
+        locked.planning().replan(
                 new SalePlan(
                         it.name(),
                         WINE,
@@ -249,9 +249,9 @@ final class SaleWorld {
     private void shrink(LockedSale locked, int units) {
         var plan = locked.current().plan();
         if (random.nextBoolean()) {
-            broken += locked.writeOff(units, "Dropped").isEmpty() ? units : 0;
+            broken += locked.planning().writeOff(units, "Dropped").isEmpty() ? units : 0;
         } else if (plan.quantity() > units) {
-            locked.replan(plan.withQuantity(plan.quantity() - units));
+            locked.planning().replan(plan.withQuantity(plan.quantity() - units));
         }
     }
 

@@ -7,7 +7,6 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
-import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.simulation.SimulatedService.Following;
@@ -69,7 +68,7 @@ final class SimulatedPool implements ReleasePools {
         }
         if (isClosed() && !isSettled) {
             isSettled = true;
-            return sale.change(LockedSale::admissionsStored);
+            return sale.change(locked -> locked.closing().admissionsStored());
         }
         return Following.nothing();
     }

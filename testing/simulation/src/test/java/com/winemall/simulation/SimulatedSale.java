@@ -85,7 +85,7 @@ final class SimulatedSale implements SimulatedService, SaleRecords {
 
     @Override
     public Following handle(Message message) {
-        return change(locked -> locked.apply((AllotmentReply) message));
+        return change(locked -> locked.allotment().apply((AllotmentReply) message));
     }
 
     Following tick() {

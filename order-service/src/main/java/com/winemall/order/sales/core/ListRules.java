@@ -117,7 +117,7 @@ public final class ListRules implements AdmissionRules {
         if (sale.current().cancellation() != null) {
             return new Placing.Refused(new Refusal.WrongStatus("The allocation was called off"));
         }
-        if (!sale.status().hasUnits()) {
+        if (!sale.status.hasUnits()) {
             return new Placing.Refused(new Refusal.WrongStatus("The allocation has no units"));
         }
         if (quantity > free()) {
@@ -127,7 +127,7 @@ public final class ListRules implements AdmissionRules {
             list.put(Share.of(customer, holdings().shares().size(), 0));
         }
         var draw = list.draw(sale.current(), Action.GIVEN, customer, quantity, null, staff);
-        sale.reconsiderKeptUnits();
+        sale.closing().reconsiderKeptUnits();
         return new Placing.Placed(draw);
     }
 
@@ -283,7 +283,7 @@ public final class ListRules implements AdmissionRules {
                     "The offers were sent: name and start stay, and the end can only be later");
         }
         int listed = holdings().listed();
-        return sale.status() == SaleStatus.SCHEDULED && next.quantity() < listed
+        return sale.status == SaleStatus.SCHEDULED && next.quantity() < listed
                 ? Optional.of(new Refusal.TooFewUnits(listed, next.quantity()))
                 : Optional.empty();
     }
@@ -382,7 +382,7 @@ public final class ListRules implements AdmissionRules {
     }
 
     private boolean areOffersOut() {
-        return sale.status() == SaleStatus.OPEN && sale.offers.sentAt() != null;
+        return sale.status == SaleStatus.OPEN && sale.offers.sentAt() != null;
     }
 
     private void setReminded(boolean reminded) {

@@ -56,7 +56,7 @@ final class PoolRules implements AdmissionRules {
 
     @Override
     public Optional<Refusal> whyNotChangedTo(SalePlan next) {
-        return sale.status() == SaleStatus.SCHEDULED
+        return sale.status == SaleStatus.SCHEDULED
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
                 ? Optional.empty()
                 : Refusal.wrongStatus(
@@ -70,7 +70,7 @@ final class PoolRules implements AdmissionRules {
         if (next.quantity() > sale.plan.quantity()) {
             return Optional.empty();
         }
-        if (sale.status() == SaleStatus.OPEN && !pools().closeAt(sale.id, next.endsAt())) {
+        if (sale.status == SaleStatus.OPEN && !pools().closeAt(sale.id, next.endsAt())) {
             return Refusal.wrongStatus("The release has just ended");
         }
         sale.plan = next;
@@ -80,7 +80,7 @@ final class PoolRules implements AdmissionRules {
     /// A pool keeps its opening time, which is at most seconds away unless its lottery is wider.
     @Override
     public Optional<Refusal> openNow() {
-        if (sale.status() != SaleStatus.OPEN) {
+        if (sale.status != SaleStatus.OPEN) {
             sale.opensAt = LockedSale.earlier(sale.opensAt, sale.now);
             return Optional.empty();
         }
@@ -95,7 +95,7 @@ final class PoolRules implements AdmissionRules {
 
     @Override
     public void closeNow() {
-        if (sale.status() == SaleStatus.OPEN) {
+        if (sale.status == SaleStatus.OPEN) {
             pools().close(sale.id);
         }
     }
@@ -114,7 +114,7 @@ final class PoolRules implements AdmissionRules {
     /// Redis may have admissions that the database does not know yet.
     @Override
     public Optional<Refusal> withdraw(String staff) {
-        return sale.status() == SaleStatus.OPEN || sale.status() == SaleStatus.CLOSING
+        return sale.status == SaleStatus.OPEN || sale.status == SaleStatus.CLOSING
                 ? Optional.of(new Refusal.StillOpen())
                 : Optional.empty();
     }

@@ -116,7 +116,8 @@ class ListRulesTest {
 
         assertThat(stored.whenDue().now).isEqualTo(NOON.plusSeconds(1_800));
         assertThat(stored.sale.dueAt()).isEqualTo(END);
-        stored.then(it -> it.replan(plan(5).between(NOON, END.plusSeconds(600)))).whenDue();
+        stored.then(it -> it.planning().replan(plan(5).between(NOON, END.plusSeconds(600))))
+                .whenDue();
 
         assertThat(stored.notices)
                 .extracting(QueueEvent::customerId, QueueEvent::getClass)
@@ -158,7 +159,7 @@ class ListRulesTest {
             var lost = it.commands.getLast();
             it.commands.clear();
 
-            it.then(LockedSale::repeatRequest);
+            it.then(locked -> locked.allotment().repeatRequest());
 
             assertThat(it.commands).singleElement().hasSameClassAs(lost);
             assertThat(it.commands.getFirst().commandId()).isNotEqualTo(lost.commandId());
@@ -234,9 +235,9 @@ class ListRulesTest {
         var early = planned(ALLOCATION);
         early.list(Map.of(KIM, 4));
 
-        assertThat(early.<Optional<Refusal>>change(it -> it.replan(plan(3))))
+        assertThat(early.<Optional<Refusal>>change(it -> it.planning().replan(plan(3))))
                 .contains(new Refusal.TooFewUnits(4, 3));
-        assertThat(early.<Optional<Refusal>>change(it -> it.replan(plan(4)))).isEmpty();
+        assertThat(early.<Optional<Refusal>>change(it -> it.planning().replan(plan(4)))).isEmpty();
     }
 
     @Test
@@ -300,9 +301,9 @@ class ListRulesTest {
 
     @Test
     void a_deleted_allocation_withdraws_its_offers_and_transfers_nothing() {
-        stored.then(it -> it.choose(FOR_A_RELEASE)).list(Map.of(KIM, 2));
+        stored.then(it -> it.closing().choose(FOR_A_RELEASE)).list(Map.of(KIM, 2));
 
-        stored.change(it -> it.delete(STAFF));
+        stored.change(it -> it.cancelling().delete(STAFF));
 
         assertThat(stored.notices)
                 .hasExactlyElementsOfTypes(AllocationOffered.class, AllocationWithdrawn.class);
@@ -314,16 +315,16 @@ class ListRulesTest {
     void the_rest_for_a_release_that_has_ended_waits_for_staff() {
         stored.transferTarget = SaleStatus.CLOSING;
 
-        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status())
+        assertThat(stored.then(it -> it.closing().choose(FOR_A_RELEASE)).ended().sale.status())
                 .isEqualTo(SaleStatus.KEPT);
-        assertThat(stored.then(it -> it.choose(Leftover.FOR_SALE)).sale.status())
+        assertThat(stored.then(it -> it.closing().choose(Leftover.FOR_SALE)).sale.status())
                 .isEqualTo(SaleStatus.RETURNING);
     }
 
     @Test
     void the_rest_waits_for_a_release_that_is_getting_its_own_units() {
         stored.transferTarget = SaleStatus.ALLOTTING;
-        assertThat(stored.then(it -> it.choose(FOR_A_RELEASE)).ended().sale.status())
+        assertThat(stored.then(it -> it.closing().choose(FOR_A_RELEASE)).ended().sale.status())
                 .isEqualTo(SaleStatus.SETTLED);
 
         stored.transferTarget = SaleStatus.OPEN;
@@ -334,7 +335,9 @@ class ListRulesTest {
 
     @Test
     void an_allocation_closes_when_staff_have_given_its_whole_rest_away() {
-        stored.then(it -> it.choose(FOR_STAFF)).ended().change(it -> it.list().give(KIM, 5, STAFF));
+        stored.then(it -> it.closing().choose(FOR_STAFF))
+                .ended()
+                .change(it -> it.list().give(KIM, 5, STAFF));
 
         assertThat(stored.orders).extracting(Order::origin).containsExactly(OrderOrigin.STAFF);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.SETTLED);
@@ -344,11 +347,13 @@ class ListRulesTest {
 
     @Test
     void the_rest_that_is_kept_for_staff_can_be_written_off() {
-        stored.then(it -> it.choose(FOR_STAFF)).ended().then(it -> it.writeOff(4, "Dropped"));
+        stored.then(it -> it.closing().choose(FOR_STAFF))
+                .ended()
+                .then(it -> it.planning().writeOff(4, "Dropped"));
 
         assertThat(stored.<Placing>change(it -> it.list().give(KIM, 2, STAFF)))
                 .isEqualTo(new Placing.Refused(new Refusal.TooFewUnits(2, 1)));
-        assertThat(stored.then(it -> it.writeOff(1, "Dropped")).sale.status())
+        assertThat(stored.then(it -> it.planning().writeOff(1, "Dropped")).sale.status())
                 .isEqualTo(SaleStatus.RETURNING);
     }
 
@@ -356,7 +361,7 @@ class ListRulesTest {
     void units_that_were_asked_for_before_the_end_go_to_the_wishes() {
         stored.list(Map.of(KIM, 1));
         wish(KIM, 9);
-        stored.then(it -> it.replan(plan(8))).ended();
+        stored.then(it -> it.planning().replan(plan(8))).ended();
 
         assertThat(take(KIM, 1)).isEqualTo(new Placing.Refused(new Refusal.Ended(NOON)));
         assertThat(stored.orders).isEmpty();
@@ -380,16 +385,17 @@ class ListRulesTest {
 
     @Test
     void a_cancelled_allocation_grants_and_gives_nothing_and_its_rest_goes_on_sale() {
-        stored.then(it -> it.choose(FOR_STAFF)).list(Map.of(KIM, 1, LEE, 1));
+        stored.then(it -> it.closing().choose(FOR_STAFF)).list(Map.of(KIM, 1, LEE, 1));
         wish(KIM, 2);
         take(LEE, 1);
 
-        stored.then(it -> it.cancel("Corked."));
+        stored.then(it -> it.cancelling().cancel("Corked."));
 
         assertThat(take(KIM, 1)).isInstanceOf(Placing.Refused.class);
         assertThat(stored.<Placing>change(it -> it.list().give(LEE, 1, STAFF)))
                 .isInstanceOf(Placing.Refused.class);
-        assertThat(stored.<Optional<Refusal>>change(it -> it.choose(FOR_STAFF))).isPresent();
+        assertThat(stored.<Optional<Refusal>>change(it -> it.closing().choose(FOR_STAFF)))
+                .isPresent();
         stored.states.put(stored.orders.getFirst().id(), Draw.State.ENDED);
         assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
         assertThat(stored.orders).hasSize(1);
@@ -452,11 +458,12 @@ class ListRulesTest {
     @Test
     void a_cancelled_allocation_is_deleted_only_after_its_customers_were_told() {
         stored.list(Map.of(KIM, 1));
-        stored.then(it -> it.cancel("Corked."));
+        stored.then(it -> it.cancelling().cancel("Corked."));
 
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
                 .contains(new Refusal.StillOpen());
-        assertThat(stored.tick().<Optional<Refusal>>change(it -> it.delete(STAFF))).isEmpty();
+        assertThat(stored.tick().<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
+                .isEmpty();
     }
 
     private Placing take(CustomerId customer, int quantity) {

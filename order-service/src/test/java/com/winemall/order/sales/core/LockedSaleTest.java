@@ -64,9 +64,9 @@ class LockedSaleTest {
         var stored = planned(kind).earmarked(4);
         var late = new StockEarmarked(stored.last(EarmarkStock.class).commandId(), ID, 5);
 
-        stored.change(it -> it.replan(plan(9).between(NOON.plusSeconds(60), END)));
+        stored.change(it -> it.planning().replan(plan(9).between(NOON.plusSeconds(60), END)));
 
-        assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
+        assertThat(stored.<Boolean>change(it -> it.allotment().apply(late))).isFalse();
         assertThat(stored.last(EarmarkStock.class))
                 .isEqualTo(new EarmarkStock(new CommandId(ID + "/earmark/2"), ID, 2, WINE, 9));
         assertThat(stored.sale.available()).isNull();
@@ -87,8 +87,9 @@ class LockedSaleTest {
                 .isNotEqualTo(first.commandId());
         assertThat(stored.sale.missing()).as("during the retry").isEqualTo(1);
         assertThat(
-                        stored.<Boolean>change(
-                                it -> it.apply(new AllotmentRejected(first.commandId(), ID, 5, 4))))
+                        stored.<Boolean>change(it ->
+                                it.allotment()
+                                        .apply(new AllotmentRejected(first.commandId(), ID, 5, 4))))
                 .isFalse();
     }
 
@@ -117,7 +118,7 @@ class LockedSaleTest {
 
         stored.then(LockedSale::close);
 
-        assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
+        assertThat(stored.<Boolean>change(it -> it.allotment().apply(late))).isFalse();
         assertThat(stored.whenDue().commands)
                 .endsWith(stored.last(ReturnAllotment.class), stored.last(ReturnAllotment.class));
         assertThat(stored.returned(5).sale.status()).isEqualTo(SaleStatus.CLOSED);
@@ -129,7 +130,7 @@ class LockedSaleTest {
     void an_open_sale_grows_when_product_service_has_the_units(SaleKind kind) {
         var stored = open(kind);
 
-        assertThat(stored.<Optional<Refusal>>change(it -> it.replan(plan(8)))).isEmpty();
+        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().replan(plan(8)))).isEmpty();
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
         assertThat(stored.sale.awaitsUnits()).isTrue();
         var asked = stored.last(AllotStock.class);
@@ -138,7 +139,10 @@ class LockedSaleTest {
         assertThat(stored.sale.awaitsUnits()).isFalse();
         assertThat(
                         stored.<Boolean>change(it ->
-                                it.apply(new StockAllotted(asked.commandId(), ID, 8, PRICE, null))))
+                                it.allotment()
+                                        .apply(
+                                                new StockAllotted(
+                                                        asked.commandId(), ID, 8, PRICE, null))))
                 .isFalse();
     }
 
@@ -147,12 +151,13 @@ class LockedSaleTest {
     void an_open_sale_shrinks_at_once_to_what_is_promised_and_no_further(SaleKind kind) {
         var stored = open(kind).promising(3);
 
-        assertThat(stored.<Optional<Refusal>>change(it -> it.replan(plan(2))))
+        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().replan(plan(2))))
                 .contains(new Refusal.LessThanPromised(3));
-        assertThat(stored.<Optional<Refusal>>change(it -> it.writeOff(3, "Dropped")))
+        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().writeOff(3, "Dropped")))
                 .contains(new Refusal.LessThanPromised(3));
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
-        stored.then(it -> it.replan(plan(4))).then(it -> it.writeOff(1, "Dropped"));
+        stored.then(it -> it.planning().replan(plan(4)))
+                .then(it -> it.planning().writeOff(1, "Dropped"));
 
         assertThat(stored.sale.plan().quantity()).isEqualTo(3);
         assertThat(stored.commands.getLast())
@@ -164,12 +169,13 @@ class LockedSaleTest {
     @ParameterizedTest
     @EnumSource
     void a_reduction_is_repeated_until_all_of_it_is_confirmed(SaleKind kind) {
-        var stored = open(kind).then(it -> it.writeOff(2, "Dropped"));
+        var stored = open(kind).then(it -> it.planning().writeOff(2, "Dropped"));
         var asked = stored.last(ReduceAllotment.class);
 
         assertThat(
-                        stored.<Boolean>change(
-                                it -> it.apply(new AllotmentReduced(asked.commandId(), ID, 1))))
+                        stored.<Boolean>change(it ->
+                                it.allotment()
+                                        .apply(new AllotmentReduced(asked.commandId(), ID, 1))))
                 .isFalse();
         assertThat(stored.whenDue().commands).endsWith(asked, asked);
         assertThat(stored.reduced().sale.awaitsUnits()).isFalse();
@@ -181,10 +187,15 @@ class LockedSaleTest {
         var stored = open(kind);
         var repeated =
                 new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 5, PRICE, null);
-        stored.then(it -> it.writeOff(2, "Dropped"));
+        stored.then(it -> it.planning().writeOff(2, "Dropped"));
 
-        assertThat(stored.<Boolean>change(it -> it.apply(repeated))).isFalse();
-        assertThat(stored.then(it -> it.replan(plan(4))).allotted().sale.plan().quantity())
+        assertThat(stored.<Boolean>change(it -> it.allotment().apply(repeated))).isFalse();
+        assertThat(
+                        stored.then(it -> it.planning().replan(plan(4)))
+                                .allotted()
+                                .sale
+                                .plan()
+                                .quantity())
                 .isEqualTo(4);
         assertThat(stored.last(AllotStock.class).quantity())
                 .as("with the broken units")
@@ -195,7 +206,7 @@ class LockedSaleTest {
     @ParameterizedTest
     @EnumSource
     void a_sale_that_cannot_grow_goes_on_with_its_units(SaleKind kind) {
-        var stored = open(kind).then(it -> it.replan(plan(8))).rejected(6);
+        var stored = open(kind).then(it -> it.planning().replan(plan(8))).rejected(6);
 
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.OPEN);
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
@@ -207,15 +218,18 @@ class LockedSaleTest {
     @ParameterizedTest
     @EnumSource
     void a_refused_change_has_no_effect(SaleKind kind) {
-        assertRefused(open(kind).then(it -> it.replan(plan(8))), it -> it.replan(plan(4)));
-        assertRefused(planned(kind), it -> it.writeOff(1, "Dropped"));
-        assertRefused(open(kind).ended(), it -> it.writeOff(1, "Dropped"));
-        assertRefused(open(kind), it -> it.replan(plan(5).pricedAt(1)));
-        assertRefused(open(kind), it -> it.replan(plan(5).between(NOON.minusSeconds(1), END)));
-        assertRefused(open(kind).at(END), it -> it.replan(plan(5)));
+        assertRefused(
+                open(kind).then(it -> it.planning().replan(plan(8))),
+                it -> it.planning().replan(plan(4)));
+        assertRefused(planned(kind), it -> it.planning().writeOff(1, "Dropped"));
+        assertRefused(open(kind).ended(), it -> it.planning().writeOff(1, "Dropped"));
+        assertRefused(open(kind), it -> it.planning().replan(plan(5).pricedAt(1)));
+        assertRefused(
+                open(kind), it -> it.planning().replan(plan(5).between(NOON.minusSeconds(1), END)));
+        assertRefused(open(kind).at(END), it -> it.planning().replan(plan(5)));
         assertRefused(open(kind).at(END), LockedSale::open);
-        assertRefused(planned(kind).at(NOON).tick(), it -> it.replan(plan(6)));
-        assertRefused(open(kind).ended(), it -> it.choose(Leftover.FOR_SALE));
+        assertRefused(planned(kind).at(NOON).tick(), it -> it.planning().replan(plan(6)));
+        assertRefused(open(kind).ended(), it -> it.closing().choose(Leftover.FOR_SALE));
     }
 
     private static void assertRefused(
@@ -248,7 +262,8 @@ class LockedSaleTest {
         IntStream.range(0, 150).forEach(i -> stored.cancellable.add(new OrderId(new UUID(4, i))));
         stored.openOrders = 1;
 
-        stored.then(it -> it.cancel("Corked.")).then(LockedSale::admissionsStored);
+        stored.then(it -> it.cancelling().cancel("Corked."))
+                .then(locked -> locked.closing().admissionsStored());
         stored.tick().tick().tick().tick();
 
         assertThat(stored.cancellable).isEmpty();
@@ -258,7 +273,7 @@ class LockedSaleTest {
                 .matches(it -> it != null && !it.isFinished());
 
         stored.openOrders = 0;
-        stored.then(it -> it.cancel("Once more.")).tick();
+        stored.then(it -> it.cancelling().cancel("Once more.")).tick();
 
         assertThat(stored.sale.cancellation())
                 .isEqualTo(new SaleCancellation("Corked.", NOON, LEE.value(), 2, null));
@@ -271,7 +286,8 @@ class LockedSaleTest {
     void a_cancellation_gets_its_turn_when_the_timer_is_slow(SaleKind kind) {
         var stored = open(kind);
         stored.cancellable.add(new OrderId(new UUID(4, 1)));
-        stored.then(it -> it.cancel("Corked.")).then(LockedSale::admissionsStored);
+        stored.then(it -> it.cancelling().cancel("Corked."))
+                .then(locked -> locked.closing().admissionsStored());
 
         stored.at(NOON.plusSeconds(2)).tick().at(NOON.plusSeconds(4)).tick();
 
@@ -284,14 +300,14 @@ class LockedSaleTest {
         var stored = planned(kind);
 
         stored.participants.add(KIM);
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
                 .contains(new Refusal.HasCustomers());
         stored.participants.clear();
         stored.isTransferTarget = true;
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
                 .contains(new Refusal.IsTransferTarget());
         stored.isTransferTarget = false;
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF))).isEmpty();
+        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF))).isEmpty();
 
         assertThat(stored.sale.deletedAt()).isEqualTo(stored.now);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.RETURNING);

@@ -57,7 +57,7 @@ class PoolRulesTest {
                         null,
                         safeguards,
                         null);
-        var stored = planned(RELEASE).then(it -> it.replan(wide)).earmarked(5);
+        var stored = planned(RELEASE).then(it -> it.planning().replan(wide)).earmarked(5);
 
         assertThat(stored.sale.dueAt()).isEqualTo(NOON.minusSeconds(65));
         assertThat(stored.whenDue().allotted().change(LockedSale::open)).isPresent();
@@ -79,9 +79,11 @@ class PoolRulesTest {
         assertThat(stored.change(LockedSale::open)).isEmpty();
         stored.isPoolPaused = true;
         assertThat(stored.change(LockedSale::open)).isPresent();
-        assertThat(stored.<Optional<Refusal>>change(it -> it.delete(STAFF)))
+        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
                 .contains(new Refusal.StillOpen());
-        assertThat(stored.then(LockedSale::close).<Optional<Refusal>>change(it -> it.delete(STAFF)))
+        assertThat(
+                        stored.then(LockedSale::close)
+                                .<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
                 .contains(new Refusal.StillOpen());
     }
 
@@ -89,10 +91,11 @@ class PoolRulesTest {
     void a_new_end_waits_for_the_units_that_were_asked_for_with_it() {
         var later = END.plusSeconds(60);
         var wanted = plan(8).between(NOON, later);
-        var stored = open(RELEASE).then(it -> it.replan(wanted));
+        var stored = open(RELEASE).then(it -> it.planning().replan(wanted));
 
         assertThat(stored.sale.plan()).isEqualTo(plan(5));
-        assertThat(stored.allotted().then(it -> it.replan(wanted)).sale.plan()).isEqualTo(wanted);
+        assertThat(stored.allotted().then(it -> it.planning().replan(wanted)).sale.plan())
+                .isEqualTo(wanted);
         assertThat(stored.pool).endsWith("grown by 3", "closes at " + later);
         assertThat(stored.sale.dueAt()).isEqualTo(later);
     }
@@ -103,25 +106,34 @@ class PoolRulesTest {
         stored.isPoolClosed = true;
 
         assertThat(
-                        stored.<Optional<Refusal>>change(
-                                it -> it.replan(plan(5).between(NOON, END.plusSeconds(60)))))
+                        stored.<Optional<Refusal>>change(it ->
+                                it.planning().replan(plan(5).between(NOON, END.plusSeconds(60)))))
                 .isPresent();
         assertThat(stored.sale.plan().endsAt()).isEqualTo(END);
     }
 
     @Test
     void a_closed_release_waits_for_its_admissions_and_then_for_undecided_orders() {
-        var stored = open(RELEASE).then(it -> it.replan(plan(8))).then(LockedSale::close);
+        var stored =
+                open(RELEASE).then(it -> it.planning().replan(plan(8))).then(LockedSale::close);
         var late = new StockAllotted(stored.last(AllotStock.class).commandId(), ID, 8, PRICE, null);
         stored.hasUndecidedOrders = true;
 
         assertThat(stored.pool).endsWith("closed");
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.CLOSING);
-        assertThat(stored.<Boolean>change(it -> it.apply(late))).isFalse();
-        assertThat(stored.then(LockedSale::admissionsStored).whenDue().sale.status())
+        assertThat(stored.<Boolean>change(it -> it.allotment().apply(late))).isFalse();
+        assertThat(
+                        stored.then(locked -> locked.closing().admissionsStored())
+                                .whenDue()
+                                .sale
+                                .status())
                 .isEqualTo(SaleStatus.SETTLED);
         stored.hasUndecidedOrders = false;
-        assertThat(stored.whenDue().then(LockedSale::admissionsStored).sale.status())
+        assertThat(
+                        stored.whenDue()
+                                .then(locked -> locked.closing().admissionsStored())
+                                .sale
+                                .status())
                 .isEqualTo(SaleStatus.RETURNING);
     }
 
@@ -131,7 +143,7 @@ class PoolRulesTest {
         stored.participants.add(KIM);
         stored.cancellable.add(new OrderId(new UUID(4, 1)));
 
-        stored.then(it -> it.cancel("Corked.")).tick().tick();
+        stored.then(it -> it.cancelling().cancel("Corked.")).tick().tick();
 
         assertThat(stored.cancellable).isEmpty();
         assertThat(stored.notices).isEmpty();

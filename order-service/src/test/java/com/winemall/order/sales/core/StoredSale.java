@@ -180,7 +180,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     private StoredSale answer(AllotmentReply reply) {
-        if (!change(it -> it.apply(reply))) {
+        if (!change(it -> it.allotment().apply(reply))) {
             throw new AssertionError(sale + " has ignored " + reply);
         }
         return this;
@@ -197,7 +197,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     /// Closes the sale; the pool of a release reports at once that its admissions are stored.
     StoredSale ended() {
         then(LockedSale::close);
-        return sale.isRelease() ? then(LockedSale::admissionsStored).tick() : this;
+        return sale.isRelease() ? then(locked -> locked.closing().admissionsStored()).tick() : this;
     }
 
     Optional<Refusal> list(Map<CustomerId, Integer> rows) {

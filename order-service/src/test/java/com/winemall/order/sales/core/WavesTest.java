@@ -68,11 +68,12 @@ class WavesTest {
     void an_early_opening_is_for_the_first_tier_only() {
         var stored = planned(SaleKind.RELEASE);
         stored.change(it ->
-                it.replan(
-                        plan(
-                                10,
-                                new Tier(Grade.VIP, NOON, 4, 2, null),
-                                new Tier(null, NOON.plusSeconds(600), null, 1, null))));
+                it.planning()
+                        .replan(
+                                plan(
+                                        10,
+                                        new Tier(Grade.VIP, NOON, 4, 2, null),
+                                        new Tier(null, NOON.plusSeconds(600), null, 1, null))));
 
         var waves = stored.then(LockedSale::open).sale.waves();
 

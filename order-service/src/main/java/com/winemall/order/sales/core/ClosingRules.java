@@ -1,0 +1,94 @@
+package com.winemall.order.sales.core;
+
+import java.util.Optional;
+
+/// Takes a sale from its end to the return of its units: it waits for the orders of all admissions,
+/// grants wishes, and hands out the rest.
+public record ClosingRules(LockedSale sale) {
+
+    /// Chooses where the units go that neither admissions nor wishes have taken.
+    public Optional<Refusal> choose(Leftover next) {
+        if (sale.hasReturnedUnits()) {
+            return Refusal.wrongStatus("The rest has left the sale");
+        }
+        if (sale.cancellation != null) {
+            return Refusal.wrongStatus(
+                    "The sale was called off, so its rest goes back to the stock");
+        }
+        sale.leftover = next;
+        reconsiderKeptUnits();
+        return Optional.empty();
+    }
+
+    void end() {
+        if (sale.status == SaleStatus.OPEN) {
+            sale.status = SaleStatus.CLOSING;
+            keepClosing();
+        } else {
+            returnUnits();
+        }
+    }
+
+    /// Units that an allocation has asked for are also meant for its wishes, so it waits for them.
+    /// A closed pool cannot grow; such units go back with the rest.
+    void keepClosing() {
+        if (sale.admission.storesAdmissionsLater()) {
+            sale.growsTo = null;
+            sale.dueAt = null;
+        } else if (sale.growsTo == null) {
+            admissionsStored();
+            handOutRest();
+        } else {
+            sale.allotment().ask(sale.allotment().allotStock());
+        }
+    }
+
+    /// Every admission has its order. A pool closes by itself at the end, so it may report this
+    /// before the timer has ended the sale.
+    public void admissionsStored() {
+        if (sale.status == SaleStatus.OPEN || sale.status == SaleStatus.CLOSING) {
+            sale.status = SaleStatus.SETTLED;
+            sale.growsTo = null;
+            sale.dueAt = sale.now;
+            sale.admission.settled();
+        }
+    }
+
+    /// A release cannot take the rest of an allocation while it is getting its own units, or after
+    /// its end.
+    void handOutRest() {
+        boolean isGranting = sale.cancellation == null && sale.wishes.grant();
+        var transferTo = sale.leftover.releaseId();
+        var target =
+                transferTo == null || sale.admission.free() == 0
+                        ? null
+                        : sale.records.statusOf(transferTo);
+        boolean isForStaff =
+                sale.leftover.to() == Leftover.Destination.STAFF
+                        || (target != null && target.isOver());
+        if (isGranting || sale.admission.awaitsOrders() || target == SaleStatus.ALLOTTING) {
+            sale.status = SaleStatus.SETTLED;
+            sale.dueAt = sale.now.plus(sale.times.returnInterval());
+        } else if (isForStaff && sale.admission.free() > 0) {
+            sale.status = SaleStatus.KEPT;
+            sale.dueAt = null;
+        } else {
+            returnUnits();
+        }
+    }
+
+    void reconsiderKeptUnits() {
+        if (sale.status == SaleStatus.KEPT) {
+            handOutRest();
+        }
+    }
+
+    void returnUnits() {
+        if (sale.cancellation == null) {
+            sale.wishes.end();
+        }
+        sale.status = SaleStatus.RETURNING;
+        sale.growsTo = null;
+        sale.allotment().ask(sale.allotment().returnAllotment());
+    }
+}

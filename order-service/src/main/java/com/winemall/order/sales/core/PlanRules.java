@@ -1,0 +1,84 @@
+package com.winemall.order.sales.core;
+
+import java.util.Optional;
+
+/// Changes the plan of a sale, and writes off its broken units (ADR 58).
+public record PlanRules(LockedSale sale) {
+
+    /// Changes the plan. Once the allotment is requested, the wine and the price stay. A larger
+    /// quantity then counts when product-service has set the units aside. A smaller one counts at
+    /// once, and the other units go back to the stock.
+    public Optional<Refusal> replan(SalePlan next) {
+        if (sale.isOver()) {
+            return Refusal.wrongStatus("The plan cannot change after the end");
+        }
+        boolean grows = next.quantity() > sale.plan.quantity();
+        if (sale.status == SaleStatus.ALLOTTING && grows) {
+            return unitsAreOnTheirWay();
+        }
+        if (sale.status != SaleStatus.SCHEDULED && !next.hasWineAndPriceOf(sale.plan)) {
+            return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
+        }
+        var refusal = sale.admission.whyNotChangedTo(next);
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        if (sale.status == SaleStatus.SCHEDULED) {
+            sale.plan = next;
+            sale.opensAt = next.startsAt();
+            sale.allotment().newRequest();
+            sale.allotment().earmark();
+            return Optional.empty();
+        }
+        int fewer = sale.plan.quantity() - next.quantity();
+        refusal = fewer > 0 ? shrinkTo(sale.shrinkage.givingBack(fewer)) : Optional.empty();
+        refusal = refusal.or(() -> sale.admission.adjustTo(next));
+        if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
+            if (grows) {
+                sale.growsTo = next.quantity();
+                sale.allotment().newRequest();
+            }
+            sale.keepOpen();
+        }
+        return refusal;
+    }
+
+    /// Writes off units of the sale that have broken or are missing. They leave the stock without
+    /// being for sale in between.
+    public Optional<Refusal> writeOff(int units, String reason) {
+        if (sale.status == SaleStatus.SCHEDULED) {
+            return Refusal.wrongStatus(
+                    "The sale is only planned: lower its quantity, then correct the stock");
+        }
+        if (sale.hasReturnedUnits()) {
+            return Refusal.wrongStatus("The rest has left the sale; correct the stock instead");
+        }
+        var refusal = shrinkTo(sale.shrinkage.writingOff(units, reason));
+        if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
+            sale.keepOpen();
+        } else if (refusal.isEmpty()) {
+            sale.effects.commands().add(sale.allotment().reduceAllotment());
+            sale.closing().reconsiderKeptUnits();
+        }
+        return refusal;
+    }
+
+    /// The sale stops promising the units before product-service takes them, so every order finds
+    /// its units whenever that happens.
+    private Optional<Refusal> shrinkTo(Shrinkage next) {
+        if (sale.status == SaleStatus.ALLOTTING || sale.growsTo != null) {
+            return unitsAreOnTheirWay();
+        }
+        int fewer = next.units() - sale.shrinkage.units();
+        var refusal = sale.admission.shrink(fewer);
+        if (refusal.isEmpty()) {
+            sale.plan = sale.plan.withQuantity(sale.plan.quantity() - fewer);
+            sale.shrinkage = next;
+        }
+        return refusal;
+    }
+
+    private static Optional<Refusal> unitsAreOnTheirWay() {
+        return Refusal.wrongStatus("Units are being set aside; try again in a moment");
+    }
+}
