@@ -71,7 +71,7 @@ class BoxController {
                 orders.find(new OrderId(id))
                         .filter(it -> caller.isStaff() || it.customerId().equals(caller.id()))
                         .orElseThrow(() -> OrderProblem.notFound(id));
-        var boxId = order.boxId();
+        var boxId = order.handover().boxId();
         var others =
                 (boxId == null ? List.<Order>of() : orders.inBox(boxId))
                         .stream()
@@ -79,11 +79,11 @@ class BoxController {
                                 .toList();
         return new Box(
                 others.stream()
-                        .filter(order::travelsWith)
+                        .filter(order.handover()::travelsWith)
                         .map(it -> OrderView.of(it, caller))
                         .toList(),
                 others.stream()
-                        .filter(it -> !order.travelsWith(it))
+                        .filter(it -> !order.handover().travelsWith(it))
                         .map(it -> OrderView.of(it, caller))
                         .toList());
     }

@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.order.Parcel;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.Shipment;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +20,9 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
     private static final String NUMBER = "{number}";
 
     /// @param carrier as staff have typed it; an unknown one has no links
-    Order.Shipment shipment(String carrier, List<String> numbers) {
+    Shipment shipment(String carrier, List<String> numbers) {
         var known = carriers.values().stream().filter(it -> it.isCalled(carrier)).findFirst();
-        return new Order.Shipment(
+        return new Shipment(
                 carrier,
                 numbers.stream()
                         .map(number ->

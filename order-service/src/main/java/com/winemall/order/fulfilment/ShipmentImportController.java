@@ -6,9 +6,9 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.Shipment;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
@@ -159,7 +159,7 @@ class ShipmentImportController {
     private Result ship(
             LockedOrder locked, String carrier, List<String> numbers, UsedNumbers used) {
         var order = locked.order();
-        var before = order.shipment();
+        var before = order.handover().shipment();
         var known = before == null ? List.<String>of() : before.trackingNumbers();
         var added = numbers.stream().filter(it -> !isAmong(known, it)).toList();
         if (added.isEmpty()) {
@@ -168,7 +168,7 @@ class ShipmentImportController {
         if (before != null && !carriers.areSame(before.carrier(), carrier)) {
             return Result.SHIPPED_OTHERWISE;
         }
-        if (added.stream().anyMatch(it -> isAmong(order.withdrawnNumbers(), it))) {
+        if (added.stream().anyMatch(it -> isAmong(order.handover().withdrawnNumbers(), it))) {
             return Result.WITHDRAWN;
         }
         if (known.size() + added.size() > NewShipment.PARCELS_MAX) {
@@ -188,7 +188,7 @@ class ShipmentImportController {
                 .anyMatch(TrackingNumbers.plain(number)::equals);
     }
 
-    private static Result resultOf(LockedOrder locked, Order.Shipment shipment) {
+    private static Result resultOf(LockedOrder locked, Shipment shipment) {
         return switch (locked.box().ship(shipment)) {
             case Outcome.Done _ -> Result.SHIPPED;
             case Outcome.WrongStatus _, Outcome.Refunded _ -> Result.WRONG_STATUS;

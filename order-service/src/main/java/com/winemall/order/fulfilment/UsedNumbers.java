@@ -28,8 +28,8 @@ final class UsedNumbers {
     UsedNumbers(OrderList list, Collection<String> numbers, Instant now) {
         var plain = numbers.stream().map(TrackingNumbers::plain).collect(Collectors.toSet());
         for (var order : list.sentUnder(plain, now.minus(REMEMBERED_FOR))) {
-            if (order.shipment() != null) {
-                add(order, order.shipment().trackingNumbers());
+            if (order.handover().shipment() != null) {
+                add(order, order.handover().shipment().trackingNumbers());
             }
         }
     }
@@ -44,7 +44,10 @@ final class UsedNumbers {
     /// Returns an order that has one of these numbers, and cannot be in the same parcel. The
     /// numbers that this order has already are not checked again.
     Optional<Order> otherThan(Order order, List<String> numbers) {
-        var own = order.shipment() == null ? List.of() : order.shipment().trackingNumbers();
+        var own =
+                order.handover().shipment() == null
+                        ? List.of()
+                        : order.handover().shipment().trackingNumbers();
         return numbers.stream()
                 .filter(it -> !own.contains(it))
                 .flatMap(it -> orders.getOrDefault(TrackingNumbers.plain(it), List.of()).stream())

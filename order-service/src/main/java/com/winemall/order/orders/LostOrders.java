@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
@@ -58,7 +59,7 @@ public class LostOrders {
                                 customer,
                                 items,
                                 WhenOutOfStock.CANCEL,
-                                Order.Checkout.NONE,
+                                Checkout.NONE,
                                 null,
                                 times,
                                 clock.instant())));

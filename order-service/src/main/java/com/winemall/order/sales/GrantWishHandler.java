@@ -9,6 +9,7 @@ import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.Placement;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Wish;
@@ -92,7 +93,7 @@ public class GrantWishHandler {
     private Order order(OrderId id, Wish wish, int quantity, Sale release) {
         long price = Objects.requireNonNull(release.plan().price());
         var terms =
-                new Order.Terms(
+                new Placement.Terms(
                         OrderOrigin.WISH,
                         WhenOutOfStock.CANCEL,
                         null,

@@ -8,6 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.OrderServiceTest;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.StoredOrder;
@@ -88,7 +89,7 @@ class OrderLimitsIT {
                 new CustomerId(customer),
                 List.of(LineItem.ordered(new ProductId(UUID.randomUUID()), 1, null)),
                 whenOutOfStock,
-                Order.Checkout.NONE,
+                Checkout.NONE,
                 null,
                 StoredOrder.TIMES,
                 Instant.now());

@@ -10,6 +10,7 @@ import static com.winemall.simulation.Action.in;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.ExtensionRules;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentHold;
@@ -125,7 +126,7 @@ final class CustomerActions {
                                 .map(it -> LineItem.ordered(it.productId(), it.quantity(), null))
                                 .toList(),
                         WhenOutOfStock.CANCEL,
-                        new Order.Checkout(
+                        new Checkout(
                                 coupon == Coupon.NONE ? null : shop.issue(coupon, customer),
                                 null,
                                 null,
@@ -253,12 +254,12 @@ final class CustomerActions {
                                 it.customer == notes.customer
                                         && shop.orders.get(it.id).status() == PREPARING)
                         .toList();
-        if (paid.isEmpty() || turn.order().isAddedToBox()) {
+        if (paid.isEmpty() || turn.order().handover().isAddedToBox()) {
             return;
         }
         var first = turn.oneOf(paid);
         shop.run(shop.orders.addToBox(notes.id, first.id));
-        if (turn.order().isAddedToBox()) {
+        if (turn.order().handover().isAddedToBox()) {
             turn.tell("%s adds %s to the box of %s.", notes.customer, notes, first);
         }
     }

@@ -168,9 +168,10 @@ final class MerchantLaws {
     private void eachBoxIsPaidFor(OrderNotes notes) {
         var order = order(notes);
         require(
-                !order.isAddedToBox()
+                !order.handover().isAddedToBox()
                         || order.status().isEnded()
-                        || shop.orders.get(order.boxId()).reason() != CancelReason.CUSTOMER_REQUEST,
+                        || shop.orders.get(order.handover().boxId()).reason()
+                                != CancelReason.CUSTOMER_REQUEST,
                 NO_CHEAPER,
                 "%s has cancelled the order that paid for the delivery of %s.",
                 notes.customer,
@@ -204,7 +205,7 @@ final class MerchantLaws {
         var way = order(notes).fulfilment();
         boolean isSent = way != null && way.type() == Fulfilment.Type.DELIVERY;
         return isSent
-                        && !order(notes).isAddedToBox()
+                        && !order(notes).handover().isAddedToBox()
                         && wanted.listPrice() < SimulatedShop.DELIVERY_FREE_FROM
                 ? SimulatedShop.DELIVERY_COST
                 : 0;
@@ -296,7 +297,9 @@ final class MerchantLaws {
                     order.reason() == CancelReason.OVERDUE || order.status() == OrderStatus.TIMEOUT;
             var promised =
                     notes.promisedUntil.get(
-                            order.pickup() == null ? OrderStatus.NOTPAYED : OrderStatus.READY);
+                            order.handover().pickup() == null
+                                    ? OrderStatus.NOTPAYED
+                                    : OrderStatus.READY);
             require(
                     !isMissed || promised == null || !shop.now().isBefore(promised),
                     DEADLINES,

@@ -12,6 +12,7 @@ import com.winemall.contracts.order.QueueEvent;
 import com.winemall.orchestrator.saga.ChargeSettings;
 import com.winemall.orchestrator.saga.Decider;
 import com.winemall.orchestrator.saga.Saga;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
@@ -228,21 +229,22 @@ final class SaleWorld {
 
     private void askForMore(LockedSale locked) {
         var it = locked.current().plan();
-        locked.planning().replan(
-                new SalePlan(
-                        it.name(),
-                        WINE,
-                        it.quantity() + 2,
-                        it.price(),
-                        it.startsAt(),
-                        it.endsAt().plusSeconds(10),
-                        it.perCustomer(),
-                        false,
-                        null,
-                        List.of(),
-                        null,
-                        Safeguards.NONE,
-                        null));
+        locked.planning()
+                .replan(
+                        new SalePlan(
+                                it.name(),
+                                WINE,
+                                it.quantity() + 2,
+                                it.price(),
+                                it.startsAt(),
+                                it.endsAt().plusSeconds(10),
+                                it.perCustomer(),
+                                false,
+                                null,
+                                List.of(),
+                                null,
+                                Safeguards.NONE,
+                                null));
     }
 
     /// Bottles break, or the merchant wants them for the shelf.
@@ -283,7 +285,7 @@ final class SaleWorld {
                         new CustomerId(id),
                         List.of(LineItem.ordered(WINE, quantity, null)),
                         WhenOutOfStock.CANCEL,
-                        Order.Checkout.NONE,
+                        Checkout.NONE,
                         null,
                         World.ORDER_TIMES,
                         orders.now()));

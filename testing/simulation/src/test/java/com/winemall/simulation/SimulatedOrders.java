@@ -19,6 +19,7 @@ import com.winemall.order.orders.core.PaymentProvider.Answer;
 import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentSteps;
 import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.core.Placement;
 import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.ReductionId;
 import com.winemall.order.orders.core.Refund;
@@ -284,7 +285,8 @@ final class SimulatedOrders implements SimulatedService {
                         boxes ->
                                 orders.values().stream()
                                         .filter(it ->
-                                                it.boxId() != null && boxes.contains(it.boxId()))
+                                                it.handover().boxId() != null
+                                                        && boxes.contains(it.handover().boxId()))
                                         .map(SimulatedOrders::reread)
                                         .toList(),
                         first ->
@@ -394,6 +396,6 @@ final class SimulatedOrders implements SimulatedService {
         ReflectionUtils.shallowCopyFieldState(
                 Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
         var placement = ReflectionTestUtils.getField(order, "placement");
-        return new Order((Order.Placement) Objects.requireNonNull(placement), state);
+        return new Order((Placement) Objects.requireNonNull(placement), state);
     }
 }

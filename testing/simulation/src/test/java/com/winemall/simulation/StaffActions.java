@@ -19,6 +19,7 @@ import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.ReduceOrder.AmountFor;
 import com.winemall.order.orders.core.ReduceOrder.Outcome.Reduced;
 import com.winemall.order.orders.core.ReplacementRules;
+import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.orders.core.WithdrawalRules;
 import java.time.Duration;
@@ -45,7 +46,10 @@ final class StaffActions {
                     new Action("print a slip", 4, in(PREPARING), StaffActions::printSlip),
                     new Action("pack", 6, in(PREPARING, READY), StaffActions::pack),
                     new Action(
-                            "unpack", 1, order -> order.packedAt() != null, StaffActions::unpack),
+                            "unpack",
+                            1,
+                            order -> order.handover().packedAt() != null,
+                            StaffActions::unpack),
                     new Action("ship", 14, in(PREPARING), StaffActions::ship),
                     new Action(
                             "withdraw a shipment", 3, in(SHIPPING), StaffActions::withdrawShipment),
@@ -128,8 +132,7 @@ final class StaffActions {
     }
 
     private static void ship(Turn turn) {
-        var shipment =
-                new Order.Shipment("Vine Post", Integer.toString(turn.between(1_000, 9_999)));
+        var shipment = new Shipment("Vine Post", Integer.toString(turn.between(1_000, 9_999)));
         boolean isCorrection = turn.order().status() == SHIPPING;
         if (turn.change(it -> it.box().ship(shipment)) instanceof Done && !isCorrection) {
             fillBox(turn);
@@ -145,18 +148,20 @@ final class StaffActions {
         return turn.shop().notes().stream()
                 .filter(it ->
                         it.id.equals(turn.notes().id)
-                                || turn.order().travelsWith(turn.shop().orders.get(it.id)))
+                                || turn.order()
+                                        .handover()
+                                        .travelsWith(turn.shop().orders.get(it.id)))
                 .toList();
     }
 
     private static void addParcel(Turn turn) {
-        var before = turn.order().shipment();
+        var before = turn.order().handover().shipment();
         if (before == null) {
             return;
         }
         var parcels = new ArrayList<>(before.parcels());
         parcels.add(new Parcel(Integer.toString(turn.between(10_000, 99_999)), null));
-        if (turn.change(it -> it.box().ship(new Order.Shipment(before.carrier(), parcels)))
+        if (turn.change(it -> it.box().ship(new Shipment(before.carrier(), parcels)))
                 instanceof Done) {
             turn.tell("The cellar adds a parcel to %s.", turn.notes());
         }

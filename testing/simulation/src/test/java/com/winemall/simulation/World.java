@@ -17,6 +17,7 @@ import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.SagaTimes;
 import com.winemall.order.orders.core.Cancelled;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.LineItem;
@@ -29,7 +30,9 @@ import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentSettings;
 import com.winemall.order.orders.core.PaymentStatus;
+import com.winemall.order.orders.core.Placement;
 import com.winemall.order.orders.core.ReduceOrder;
+import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.Store;
 import com.winemall.order.orders.core.StoreId;
 import com.winemall.product.stock.Hold.State;
@@ -245,7 +248,8 @@ final class World {
         boolean hasCoupon = random.nextInt(3) == 0;
         var customer = hasCoupon ? SimulatedCoupons.OWNER : new CustomerId(id.value());
         if (random.nextInt(4) == 0) {
-            var terms = new Order.Terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, EVENT, null);
+            var terms =
+                    new Placement.Terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, EVENT, null);
             return Order.ofSale(id, customer, line, terms, ORDER_TIMES, orders.now());
         }
         return Order.placed(
@@ -254,8 +258,8 @@ final class World {
                 List.of(line),
                 random.nextInt(3) == 0 ? WhenOutOfStock.RESERVE : WhenOutOfStock.CANCEL,
                 hasCoupon
-                        ? new Order.Checkout(SimulatedCoupons.CODE.readable(), null, null, null)
-                        : Order.Checkout.NONE,
+                        ? new Checkout(SimulatedCoupons.CODE.readable(), null, null, null)
+                        : Checkout.NONE,
                 random.nextInt(3) == 0 ? null : TO_ADDRESS,
                 ORDER_TIMES,
                 orders.now());
@@ -287,7 +291,7 @@ final class World {
                                 .refund(new ReduceOrder(oneBottle, null, "broken", null, false)));
         perhaps(20, 70, id, it -> it.extension().request());
         perhaps(20, 200, id, it -> it.fulfilment().pack());
-        perhaps(25, 200, id, it -> it.fulfilment().ship(new Order.Shipment("Vine Post", "1")));
+        perhaps(25, 200, id, it -> it.fulfilment().ship(new Shipment("Vine Post", "1")));
         perhaps(40, 300, id, it -> it.fulfilment().deliver());
         perhaps(10, 200, id, it -> it.fulfilment().holdForReview());
         perhaps(50, 300, id, it -> it.fulfilment().endReview());

@@ -50,7 +50,7 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
     }
 
     private static void write(Order order, CsvWriter file) throws IOException {
-        var shipment = order.shipment();
+        var shipment = order.handover().shipment();
         var wanted = order.fulfilment();
         var address = wanted == null ? null : wanted.address();
         file.row(
@@ -80,10 +80,10 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                 order.bill().deliveryCost(),
                 order.hold(),
                 wanted == null ? null : wanted.note(),
-                order.packedAt(),
+                order.handover().packedAt(),
                 shipment == null ? null : String.join("; ", shipment.trackingNumbers()),
                 order.isRefunded(),
-                order.boxId());
+                order.handover().boxId());
     }
 
     /// Returns the wine's id as long as the order does not know its title.

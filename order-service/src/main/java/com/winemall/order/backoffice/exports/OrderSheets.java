@@ -136,7 +136,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
 
     private void order(Order order) throws IOException {
         var words = file.words();
-        var shipment = order.shipment();
+        var shipment = order.handover().shipment();
         var wanted = order.fulfilment();
         var address = wanted == null ? null : wanted.address();
         long vat = new IncludedVat(vatPercent(order)).add(order.total());
@@ -160,8 +160,8 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
                 wanted == null ? null : wanted.note(),
                 shipment == null ? null : shipment.carrier(),
                 shipment == null ? null : String.join("; ", shipment.trackingNumbers()),
-                order.boxId() == null ? null : order.boxId().number(),
-                order.packedAt(),
+                order.handover().boxId() == null ? null : order.handover().boxId().number(),
+                order.handover().packedAt(),
                 order.hold() == null ? null : words.of(order.hold()),
                 order.reason() == null ? null : words.of(order.reason()),
                 file.money(order.bill().subtotal()),

@@ -22,7 +22,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     ///
     /// @param first another order of the same batch
     public Outcome addTo(Order first) {
-        if (order.isAddedToBox() && first.id().equals(order.boxId())) {
+        if (order.handover().isAddedToBox() && first.id().equals(order.handover().boxId())) {
             return new Outcome.Done(order);
         }
         if (order.status() != OrderStatus.NOTPAYED) {
@@ -38,11 +38,11 @@ public record BoxRules(Order order, OrderBatch batch) {
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
         }
-        order.choose(destination, 0, batch.now);
+        order.handover().choose(destination, 0);
         order.setThresholds(order.thresholds().withoutDelivery());
-        order.setBox(first.id(), batch.now);
-        first.setBox(first.id(), batch.now);
-        batch.events.add(
+        order.handover().setBox(first.id());
+        first.handover().setBox(first.id());
+        batch.publish(
                 new OrderAddedToBox(
                         order.id(), order.version(), order.customerId(), first.id(), batch.now));
         return new Outcome.Done(order);
@@ -53,10 +53,10 @@ public record BoxRules(Order order, OrderBatch batch) {
     private boolean isOpen(Order first) {
         return first.customerId().equals(order.customerId())
                 && first.status() == OrderStatus.PREPARING
-                && first.packedAt() == null
+                && first.handover().packedAt() == null
                 && first.hold() == null
                 && first.replaces() == null
-                && !first.isAddedToBox();
+                && !first.handover().isAddedToBox();
     }
 
     /// Changes the address of all orders in the box that have not left the shop.
@@ -66,7 +66,7 @@ public record BoxRules(Order order, OrderBatch batch) {
                         .filter(it -> it.status() == OrderStatus.PREPARING || it.awaitsPayment())
                         .filter(it -> !wanted.equals(it.fulfilment()))
                         .toList();
-        if (others.stream().anyMatch(it -> it.packedAt() != null)) {
+        if (others.stream().anyMatch(it -> it.handover().packedAt() != null)) {
             return new Outcome.Packed();
         }
         if (!byStaff
@@ -76,9 +76,9 @@ public record BoxRules(Order order, OrderBatch batch) {
         var outcome = rulesOf(order).changeAddress(wanted, byStaff);
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
-                other.changeAddress(wanted, batch.now);
+                other.handover().changeAddress(wanted);
                 if (other.status() == OrderStatus.PREPARING) {
-                    batch.events.add(OrderEvents.addressChanged(other, byStaff));
+                    batch.publish(OrderEvents.addressChanged(other, byStaff));
                 }
             }
         }
@@ -97,13 +97,13 @@ public record BoxRules(Order order, OrderBatch batch) {
 
     /// An order that shares its box is shipped only when all of the box is marked as packed,
     /// because a slip may have been printed before an order was added, cancelled or put on hold.
-    public Outcome ship(Order.Shipment shipment) {
+    public Outcome ship(Shipment shipment) {
         var others = companions();
-        if (order.boxId() != null
+        if (order.handover().boxId() != null
                 && order.status() == OrderStatus.PREPARING
                 && order.hold() == null
                 && Stream.concat(Stream.of(order), others.stream())
-                        .anyMatch(it -> it.packedAt() == null)) {
+                        .anyMatch(it -> it.handover().packedAt() == null)) {
             return new Outcome.BoxNotPacked();
         }
         return onHold(others).orElseGet(() -> forAll(others, it -> it.ship(shipment)));
@@ -130,7 +130,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     boolean prevents(Order.Cancellation wanted) {
         return wanted.reason() == CancelReason.CUSTOMER_REQUEST
                 && order.status() == OrderStatus.PREPARING
-                && !order.isAddedToBox()
+                && !order.handover().isAddedToBox()
                 && batch.othersInBoxOf(order).stream()
                         .anyMatch(it ->
                                 it.status() == OrderStatus.PREPARING
@@ -142,8 +142,8 @@ public record BoxRules(Order order, OrderBatch batch) {
     /// delivery costs again.
     void ended() {
         boolean wasGivenUp =
-                !order.isAddedToBox() && order.reason() == CancelReason.CUSTOMER_REQUEST;
-        if (order.packedAt() == null && !wasGivenUp) {
+                !order.handover().isAddedToBox() && order.reason() == CancelReason.CUSTOMER_REQUEST;
+        if (order.handover().packedAt() == null && !wasGivenUp) {
             return;
         }
         for (var other : batch.othersInBoxOf(order)) {
@@ -157,7 +157,7 @@ public record BoxRules(Order order, OrderBatch batch) {
 
     /// Returns the other orders that are in the same parcel as this one, or are to go into it.
     private List<Order> companions() {
-        return batch.othersInBoxOf(order).stream().filter(order::travelsWith).toList();
+        return batch.othersInBoxOf(order).stream().filter(order.handover()::travelsWith).toList();
     }
 
     private static Optional<Outcome> onHold(List<Order> others) {

@@ -84,7 +84,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// Sets or clears the order's hold. If the order can be collected again after that, its
     /// customer has the whole time to collect it again.
     void setHold(@Nullable FulfilmentHold hold) {
-        changeHold(() -> order.setHold(hold, batch.now));
+        changeHold(() -> order.setHold(hold));
     }
 
     /// Has the same effect on the time to collect as [#setHold].
@@ -116,15 +116,15 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             new ExtensionRules(order, batch).grant(later);
             return;
         }
-        order.makeReady(pickup().until(later), batch.now);
+        order.handover().makeReady(pickup().until(later));
         // A store that was removed from the settings has no name or hours to tell.
         batch.settings
                 .fulfilment()
                 .store(pickup().storeId())
-                .ifPresent(store -> batch.events.add(OrderEvents.ready(order, store, true)));
+                .ifPresent(store -> batch.publish(OrderEvents.ready(order, store, true)));
     }
 
     private Pickup pickup() {
-        return Objects.requireNonNull(order.pickup());
+        return Objects.requireNonNull(order.handover().pickup());
     }
 }

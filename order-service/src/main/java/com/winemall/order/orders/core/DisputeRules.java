@@ -1,11 +1,11 @@
 package com.winemall.order.orders.core;
 
-import java.util.Optional;
-import com.winemall.order.orders.core.ReturnedMoney.Kind;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.ReturnedMoney.Kind;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the disputes of an order's payment, puts the order on hold, and publishes an event that
@@ -19,7 +19,7 @@ public record DisputeRules(Order order, OrderBatch batch) {
     public void update(List<Dispute> reported) {
         for (var dispute : reported) {
             var known = find(dispute.id()).orElse(null);
-if (known == null) {
+            if (known == null) {
                 store(dispute, null, true);
             } else if (differ(known.dispute(), dispute)
                     && (known.decidedBy() == null || dispute.status() != DisputeStatus.OPEN)) {
@@ -88,28 +88,32 @@ if (known == null) {
     }
 
     private void store(Dispute dispute, @Nullable String decidedBy, boolean isNews) {
-        var lostBefore = find(dispute.id()).filter(it -> it.dispute().status() == DisputeStatus.LOST);
-var stored = batch.disputes.put(new OrderDispute(order.id(), dispute, decidedBy));
-new DeadlineRules(order, batch).setHold(hold());
-if (dispute.status() != DisputeStatus.LOST) {
-lostBefore.ifPresent(it -> batch.book(order, Kind.CHARGEBACK, -amountTakenBy(it)));
-} else if (lostBefore.isEmpty()) {
-batch.book(order, Kind.CHARGEBACK, amountTakenBy(stored));
-batch.events.add(OrderEvents.chargedBack(order, dispute, isNothingKept()));
-}
-if (isNews && dispute.status() == DisputeStatus.OPEN) {
-            batch.events.add(OrderEvents.disputed(order, dispute));
+        var lostBefore =
+                find(dispute.id()).filter(it -> it.dispute().status() == DisputeStatus.LOST);
+        var stored = batch.disputes.put(new OrderDispute(order.id(), dispute, decidedBy));
+        new DeadlineRules(order, batch).setHold(hold());
+        if (dispute.status() != DisputeStatus.LOST) {
+            lostBefore.ifPresent(it -> batch.book(order, Kind.CHARGEBACK, -amountTakenBy(it)));
+        } else if (lostBefore.isEmpty()) {
+            batch.book(order, Kind.CHARGEBACK, amountTakenBy(stored));
+            batch.publish(OrderEvents.chargedBack(order, dispute, isNothingKept()));
+        }
+        if (isNews && dispute.status() == DisputeStatus.OPEN) {
+            batch.publish(OrderEvents.disputed(order, dispute));
         }
     }
 
     private Optional<OrderDispute> find(String id) {
-        return batch.disputes.of(order).stream().filter(it -> it.dispute().id().equals(id)).findFirst();
+        return batch.disputes.of(order).stream()
+                .filter(it -> it.dispute().id().equals(id))
+                .findFirst();
     }
 
     /// Where staff record the decision, the provider has named no amount. The dispute then has that
     /// of the payment, of which a part may have been refunded.
     private long amountTakenBy(OrderDispute lost) {
-        long refunded = lost.decidedBy() == null ? 0 : new RefundRules(order, batch).confirmedAmount();
+        long refunded =
+                lost.decidedBy() == null ? 0 : new RefundRules(order, batch).confirmedAmount();
         return lost.dispute().amount() - refunded;
     }
 

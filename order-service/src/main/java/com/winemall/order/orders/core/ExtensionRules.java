@@ -85,15 +85,15 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         switch (reply) {
             case HoldExtended(_, _, var heldUntil) -> {
                 batch.extensions.put(request.grant());
-                order.extend(request.paymentDueAt(), batch.now);
-                batch.events.add(
+                order.extend(request.paymentDueAt());
+                batch.publish(
                         new PaymentExtended(
                                 order.id(), order.version(), request.paymentDueAt(), heldUntil));
             }
             case HoldNotExtended _ -> {
                 batch.extensions.put(request.refuse());
                 // The new version wakes the HTTP request that is waiting for this reply.
-                order.nextVersion(batch.now);
+                order.revision().touch();
             }
         }
         return true;

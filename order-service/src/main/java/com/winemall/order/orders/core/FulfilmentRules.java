@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core;
 
-import java.util.Objects;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
@@ -9,6 +8,7 @@ import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// How an order reaches its customer: in a store or by a carrier. Several orders can share a box,
@@ -21,7 +21,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     public Outcome choose(Fulfilment wanted) {
         // A free order skips the payment, which would have required the address first.
         if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
-            order.choose(wanted, order.bill().deliveryCost(), batch.now);
+            order.handover().choose(wanted, order.bill().deliveryCost());
             return new Outcome.Done(order);
         }
         if (order.status() != OrderStatus.NOTPAYED) {
@@ -34,7 +34,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 < batch.settings.payments().chargeMin()) {
             return new Outcome.TooCheap();
         }
-        order.choose(wanted, deliveryCost, batch.now);
+        order.handover().choose(wanted, deliveryCost);
         order.setThresholds(order.thresholds().withDelivery(order.bill(), wanted, agreed));
         return new Outcome.Done(order);
     }
@@ -58,17 +58,17 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (wanted.equals(order.fulfilment())) {
             return new Outcome.Done(order);
         }
-        if (order.packedAt() != null) {
+        if (order.handover().packedAt() != null) {
             return new Outcome.Packed();
         }
         if (!byStaff && changesCountryOfPaidOrder(wanted)) {
             return new Outcome.CountryIsFixed();
         }
         // An order keeps its country, even if the shop has stopped sending there since.
-        if (!settings().reaches(wanted) && !order.goesToCountryOf(wanted)) {
+        if (!settings().reaches(wanted) && !order.handover().goesToCountryOf(wanted)) {
             return new Outcome.CountryNotServed();
         }
-        order.changeAddress(wanted, batch.now);
+        order.handover().changeAddress(wanted);
         return isPaid ? done(OrderEvents.addressChanged(order, byStaff)) : new Outcome.Done(order);
     }
 
@@ -76,7 +76,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     boolean changesCountryOfPaidOrder(Fulfilment wanted) {
         boolean isPaid =
                 order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
-        return isPaid && order.fulfilment() != null && !order.goesToCountryOf(wanted);
+        return isPaid && order.fulfilment() != null && !order.handover().goesToCountryOf(wanted);
     }
 
     /// Records that the box has what the order says, and makes the address final, so that its label
@@ -84,8 +84,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     public Outcome pack() {
         if (order.status().isInShop()
                 && order.hold() == null
-                && order.contentsChangedAt() != null) {
-            order.markContentsChecked(batch.now);
+                && order.handover().contentsChangedAt() != null) {
+            order.handover().markContentsChecked();
             if (order.fulfilment() == null || !canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
                 return new Outcome.Done(order);
             }
@@ -102,8 +102,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.fulfilment() == null) {
             return new Outcome.NoAddress();
         }
-        if (order.packedAt() == null) {
-            order.setPacked(true, batch.now);
+        if (order.handover().packedAt() == null) {
+            order.handover().setPacked(true);
         }
         return new Outcome.Done(order);
     }
@@ -112,8 +112,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.PREPARING) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.packedAt() != null) {
-            order.setPacked(false, batch.now);
+        if (order.handover().packedAt() != null) {
+            order.handover().setPacked(false);
         }
         return new Outcome.Done(order);
     }
@@ -137,7 +137,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (store == null) {
             return new Outcome.UnknownStore();
         }
-        order.makeReady(new Pickup(store.id(), code, deadlines().startTimeToCollect()), batch.now);
+        order.handover().makeReady(new Pickup(store.id(), code, deadlines().startTimeToCollect()));
         return done(OrderEvents.ready(order, store, false));
     }
 
@@ -146,14 +146,14 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.READY) {
             return new Outcome.WrongStatus(order);
         }
-        order.withdrawReadiness(batch.now);
+        order.handover().withdrawReadiness();
         return done(
                 new ReadinessWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     /// @param staffId who has checked the customer's identity document
     public Outcome collect(String code, CustomerId staffId, String staffName) {
-        var pickup = order.pickup();
+        var pickup = order.handover().pickup();
         if (order.status() != OrderStatus.READY || pickup == null) {
             return new Outcome.WrongStatus(order);
         }
@@ -166,17 +166,17 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.TooManyWrongCodes(pause);
         }
         if (!pickup.code().equals(code)) {
-            order.setPickup(pickup.afterWrongCode(batch.now));
+            order.handover().setPickup(pickup.afterWrongCode(batch.now));
             return new Outcome.WrongCode();
         }
-        order.collect(
-                pickup.collected(new Pickup.Collection(staffId, staffName, batch.now)), batch.now);
+        order.handover()
+                .collect(pickup.collected(new Pickup.Collection(staffId, staffName, batch.now)));
         return done(new OrderCollected(order.id(), order.version(), order.customerId(), batch.now));
     }
 
     /// Records the shipment. If the order is already on its way, this corrects the carrier and the
     /// tracking numbers, or adds parcels.
-    public Outcome ship(Order.Shipment shipment) {
+    public Outcome ship(Shipment shipment) {
         if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
             return new Outcome.NotForDelivery(order);
         }
@@ -189,17 +189,19 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return obstacle;
         }
         // The label may have been printed before the address was changed.
-        if (!isOnItsWay && order.addressChangedAt() != null && order.packedAt() == null) {
+        if (!isOnItsWay
+                && order.handover().addressChangedAt() != null
+                && order.handover().packedAt() == null) {
             return new Outcome.AddressNotChecked();
         }
-        var before = order.shipment();
+        var before = order.handover().shipment();
         if (before != null && before.includes(shipment) && shipment.includes(before)) {
             return new Outcome.Done(order);
         }
         if (order.isRefunded()) {
             return new Outcome.Refunded();
         }
-        order.ship(shipment, batch.now);
+        order.handover().ship(shipment);
         return done(
                 OrderEvents.shipped(order, shipment, before != null && !shipment.includes(before)));
     }
@@ -213,7 +215,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.Refunded();
         }
 
-        order.withdrawShipment(batch.now);
+        order.handover().withdrawShipment();
         return done(
                 new ShipmentWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
     }
@@ -222,7 +224,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.SHIPPING) {
             return new Outcome.WrongStatus(order);
         }
-        order.deliver(batch.now);
+        order.handover().deliver();
         return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
     }
 
@@ -232,14 +234,13 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.DELIVERED) {
             return new Outcome.WrongStatus(order);
         }
-        var receivedAt = Objects.requireNonNull(order.receivedAt());
-        order.withdrawDelivery(batch.now);
+        var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
+        order.handover().withdrawDelivery();
         // The parcel may still be in the shop, with units that were refunded since.
-        if ( batch.reductions.of(order).stream()
-                        .anyMatch(it ->
-                                !it.removed().isEmpty()
-                                        && !it.requestedAt().isBefore(receivedAt))) {
-            order.markContentsChanged(batch.now);
+        if (batch.reductions.of(order).stream()
+                .anyMatch(
+                        it -> !it.removed().isEmpty() && !it.requestedAt().isBefore(receivedAt))) {
+            order.handover().markContentsChanged();
         }
         return done(
                 new DeliveryWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
@@ -277,7 +278,9 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.ReplacementNotPaidFor();
         }
         // The box may have been filled before units were cancelled or refunded.
-        return order.contentsChangedAt() == null ? null : new Outcome.ContentsNotChecked();
+        return order.handover().contentsChangedAt() == null
+                ? null
+                : new Outcome.ContentsNotChecked();
     }
 
     private DeadlineRules deadlines() {
@@ -289,7 +292,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     }
 
     private Outcome done(OrderEvent event) {
-        batch.events.add(event);
+        batch.publish(event);
         return new Outcome.Done(order);
     }
 

@@ -86,7 +86,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
         order.outcomeApplied(awaiting.version());
         if (order.cancellation() == null) {
             var askAgainAt = batch.now.plus(batch.settings.times().queueTimeout());
-            order.queue(awaiting.position(), askAgainAt, batch.now);
+            order.queue(awaiting.position(), askAgainAt);
         }
     }
 
@@ -99,11 +99,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
                                 bill,
                                 order.fulfilment(),
                                 batch.settings.fulfilment().asAgreedFor(order)));
-        order.price(bill, batch.now);
+        order.price(bill);
         // If a cancellation was requested, the order keeps the due time at which that request is
         // repeated. If each outcome postponed that time, the request might never be sent again.
         if (order.cancellation() == null) {
-            order.openForPayment(completed.paymentDueAt(), batch.now);
+            order.openForPayment(completed.paymentDueAt());
             if (order.total() == 0) {
                 payment().startFree();
             }
@@ -138,7 +138,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             // order's last event no longer has to be repeated.
             order.setDueAt(null);
         } else {
-            order.end(canceled.reason(), null, batch.now);
+            order.end(canceled.reason(), null);
             order.keepWordsOf(
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
             payment().giveBack(null);
@@ -195,7 +195,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
     }
 
     private void repeat(OrderEvent event) {
-        batch.events.add(event);
+        batch.publish(event);
         order.setDueAt(batch.askAgainAt());
     }
 
@@ -213,8 +213,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
             return new Cancelled.Done(order);
         }
         if (order.status().isUndecided() && order.cancellation() == null) {
-            order.requestCancellation(wanted, batch.askAgainAt(), batch.now);
-            batch.events.add(OrderEvents.cancelRequested(order, wanted));
+            order.requestCancellation(wanted, batch.askAgainAt());
+            batch.publish(OrderEvents.cancelRequested(order, wanted));
             return new Cancelled.Done(order);
         }
         return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
@@ -256,11 +256,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
     /// Ends the order, and starts to return its money at once. The saga then releases the stock and
     /// the coupon, and answers with [OrderCanceled].
     void end(Order.Cancellation why) {
-        order.end(why.reason(), batch.askAgainAt(), batch.now);
+        order.end(why.reason(), batch.askAgainAt());
         order.keepWordsOf(why);
         payment().giveBack(null);
         box().ended();
         withdrawals().orderEnded();
-        batch.events.add(OrderEvents.ended(order, why.note()));
+        batch.publish(OrderEvents.ended(order, why.note()));
     }
 }

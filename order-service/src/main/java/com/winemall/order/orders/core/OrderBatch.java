@@ -32,7 +32,7 @@ public final class OrderBatch {
     final Source<Order> replacements;
     final Source<Order> otherOrders;
 
-    final List<OrderEvent> events = new ArrayList<>();
+    private final List<OrderEvent> events = new ArrayList<>();
     final List<ExtendHold> commands = new ArrayList<>();
     final Map<OrderId, Payment> paymentCalls = new LinkedHashMap<>();
     final List<Refund> refundCalls = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class OrderBatch {
         this.settings = settings;
         this.ids = ids;
         this.boxes = sources.boxes;
-        locked.forEach(order -> orders.put(order.id(), order));
+        locked.forEach(this::add);
         var all = orders.keySet();
         payments = new Rows<>(() -> sources.payments.of(all), Payment::orderId, Payment::orderId);
         extensions =
@@ -81,9 +81,20 @@ public final class OrderBatch {
 
     public void place(Order order) {
         order.agree(settings.conditions());
-        orders.put(order.id(), order);
+        add(order);
         placed.add(order);
-        events.add(OrderEvents.placed(order, settings));
+        publish(OrderEvents.placed(order, settings));
+    }
+
+    /// An order that the batch already has keeps its changes.
+    private void add(Order order) {
+        order.revision().begin(now);
+        orders.putIfAbsent(order.id(), order);
+    }
+
+    void publish(OrderEvent event) {
+        get(event.orderId()).order().revision().published();
+        events.add(event);
     }
 
     public Optional<LockedOrder> find(OrderId id) {
@@ -98,13 +109,13 @@ public final class OrderBatch {
     /// Returns the other orders in this order's box. They are locked now, and are part of the batch
     /// from now on.
     List<Order> othersInBoxOf(Order order) {
-        var box = order.boxId();
+        var box = order.handover().boxId();
         if (box == null) {
             return List.of();
         }
-        boxes.of(Set.of(box)).forEach(it -> orders.putIfAbsent(it.id(), it));
+        boxes.of(Set.of(box)).forEach(this::add);
         return orders.values().stream()
-                .filter(it -> box.equals(it.boxId()) && !it.id().equals(order.id()))
+                .filter(it -> box.equals(it.handover().boxId()) && !it.id().equals(order.id()))
                 .toList();
     }
 
@@ -127,12 +138,12 @@ public final class OrderBatch {
     }
 
     public List<Order> changedOrders() {
-        return orders.values().stream().filter(Order::isChanged).toList();
+        return orders.values().stream().filter(it -> it.revision().isChanged()).toList();
     }
 
     /// Returns the changed orders about which waiting requests and open pages must be notified.
     public List<Order> visiblyChangedOrders() {
-        return orders.values().stream().filter(Order::isVisiblyChanged).toList();
+        return orders.values().stream().filter(it -> it.revision().isAnnounced()).toList();
     }
 
     public List<Payment> changedPayments() {

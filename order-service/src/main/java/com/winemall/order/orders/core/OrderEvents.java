@@ -216,7 +216,7 @@ final class OrderEvents {
     }
 
     /// @param corrected whether the customer was told another carrier or number before
-    static OrderEvent shipped(Order order, Order.Shipment shipment, boolean corrected) {
+    static OrderEvent shipped(Order order, Shipment shipment, boolean corrected) {
         return new OrderShipped(
                 order.id(),
                 order.version(),
@@ -231,7 +231,7 @@ final class OrderEvents {
 
     /// @param extended whether the order was ready before, with an earlier deadline
     static OrderEvent ready(Order order, Store store, boolean extended) {
-        var pickup = Objects.requireNonNull(order.pickup());
+        var pickup = Objects.requireNonNull(order.handover().pickup());
         return new OrderReady(
                 order.id(),
                 order.version(),

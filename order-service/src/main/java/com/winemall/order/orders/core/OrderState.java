@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
 /// The part of an order that changes. The fields are public so that a stored order can be restored.
 /// Afterwards only its [Order] has this object, and only the rules change it.
 ///
-/// A new field needs a line here, an accessor in [Order], and two lines in `OrderRows`.
+/// A new field needs a line here, an accessor in [Order] or [Handover], and two lines in
+/// `OrderRows`.
 public final class OrderState {
 
-    public Order.Checkout checkout;
+    public Checkout checkout;
     public Bill bill;
     public OrderStatus status;
 
-    /// Grows with every change that the customer sees.
+    /// Only [OrderRevision] changes the version and its time.
     public long version;
 
     public Instant updatedAt;
@@ -44,7 +45,7 @@ public final class OrderState {
     /// This is null if the customer has not chosen. Staff may then hand the order over or ship it.
     public @Nullable Fulfilment fulfilment;
 
-    public Order.@Nullable Shipment shipment;
+    public @Nullable Shipment shipment;
 
     /// The order with which the box began; null unless orders travel together. See [BoxRules].
     public @Nullable OrderId boxId;
@@ -89,11 +90,7 @@ public final class OrderState {
     public @Nullable OrderId replaces;
 
     public OrderState(
-            Order.Checkout checkout,
-            Bill bill,
-            OrderStatus status,
-            long version,
-            Instant updatedAt) {
+            Checkout checkout, Bill bill, OrderStatus status, long version, Instant updatedAt) {
         this.checkout = checkout;
         this.bill = bill;
         this.status = status;

@@ -59,7 +59,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     private Payment attempt(PaymentToken token) {
-        order.startPaying(batch.now);
+        order.startPaying();
         return batch.payments.put(
                 Payment.attempt(
                         order,
@@ -130,8 +130,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
             // returned.
             batch.payments.put(
                     payment.authorized(reference, isTaken ? batch.now : null, batch.now));
-            order.authorize(batch.askAgainAt(), batch.now);
-            batch.events.add(OrderEvents.authorized(order));
+            order.authorize(batch.askAgainAt());
+            batch.publish(OrderEvents.authorized(order));
             return true;
         }
         // From here on the order has already ended. It stays ended, and the money is returned.
@@ -157,7 +157,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         if (order.isOverdue(batch.now)) {
             end(CancelReason.PAYMENT_TIMEOUT, reason);
         } else {
-            order.reopenForPayment(batch.now);
+            order.reopenForPayment();
             batch.payments.put(payment.failed(reason, batch.now));
         }
     }
@@ -173,16 +173,16 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     private void captured(Payment payment) {
         batch.payments.put(payment.captured(batch.now));
-        order.markPaid(payment.test(), batch.now);
+        order.markPaid(payment.test());
         batch.paid.add(order);
-        batch.events.add(OrderEvents.paid(order, batch.settings.fulfilment()));
+        batch.publish(OrderEvents.paid(order, batch.settings.fulfilment()));
     }
 
     /// @param error in the provider's words
     private void end(CancelReason why, String error) {
-        order.end(why, batch.askAgainAt(), batch.now);
+        order.end(why, batch.askAgainAt());
         giveBack(error);
-        batch.events.add(OrderEvents.ended(order, null));
+        batch.publish(OrderEvents.ended(order, null));
     }
 
     /// Starts to return the money of an order that has ended. Even a failed payment is released,

@@ -136,7 +136,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
                         .filter(it -> it.productId().equals(units.productId()))
                         .findAny()
                         .orElseThrow();
-        order.setBill(order.bill().with(line.plusWrittenOff(-units.quantity())), batch.now);
+        order.setBill(order.bill().with(line.plusWrittenOff(-units.quantity())));
         askForStock(
                 new Reduction(
                         new ReductionId(batch.ids.get()),
@@ -219,10 +219,10 @@ public record ReductionRules(Order order, OrderBatch batch) {
             order.markRefunded();
         }
         if (!split.removed().isEmpty()) {
-            order.markContentsChanged(batch.now);
+            order.handover().markContentsChanged();
         }
         order.setThresholds(amounts.thresholds());
-        order.setBill(amounts.rest(), batch.now);
+        order.setBill(amounts.rest());
         var reduction = add(split, amounts, reason, message);
         askForStock(reduction);
         return new Outcome.Reduced(order, reduction);
@@ -246,7 +246,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
                 batch.reductions.put(
                         add(split, amounts, wanted.reason(), wanted.message())
                                 .with(batch.now, null));
-        order.setBill(amounts.rest(), batch.now);
+        order.setBill(amounts.rest());
         // The cancellation has no message for the customer, because the refund carries it.
         new LockedOrder(order, batch)
                 .end(new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()));
@@ -285,7 +285,7 @@ public record ReductionRules(Order order, OrderBatch batch) {
         batch.reductions.put(
                 reduction.with(reduction.stockSettledAt(), isSettled ? null : batch.askAgainAt()));
         if (!isSettled) {
-            batch.events.add(OrderEvents.reduced(order, reduction));
+            batch.publish(OrderEvents.reduced(order, reduction));
         }
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core;
 
-import com.winemall.order.orders.core.ReturnedMoney.Kind;
 import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.ReturnedMoney.Kind;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -67,11 +67,11 @@ public record RefundRules(Order order, OrderBatch batch) {
 
     private Refund change(Refund before, Refund after) {
         if (after.state() != before.state()) {
-            order.nextVersion(batch.now);
+            order.revision().touch();
             book(before, after);
-switch (after.state()) {
+            switch (after.state()) {
                 case REFUNDED, SETTLED ->
-                        batch.events.add(
+                        batch.publish(
                                 OrderEvents.refunded(
                                         order,
                                         order.version(),
@@ -79,7 +79,7 @@ switch (after.state()) {
                                         reductionOf(after),
                                         isNothingKept()));
                 case FAILED ->
-                        batch.events.add(
+                        batch.publish(
                                 OrderEvents.refundFailed(
                                         order, after, before.state() == RefundState.REFUNDED));
                 // After a chargeback the bank tells the customer.
@@ -103,7 +103,10 @@ switch (after.state()) {
 
     /// Returns the sum of the refunds that the provider has confirmed, in minor units.
     long confirmedAmount() {
-        return batch.refunds.of(order).stream().filter(it -> it.state() == RefundState.REFUNDED).mapToLong(Refund::amount).sum();
+        return batch.refunds.of(order).stream()
+                .filter(it -> it.state() == RefundState.REFUNDED)
+                .mapToLong(Refund::amount)
+                .sum();
     }
 
     boolean isNothingKept() {

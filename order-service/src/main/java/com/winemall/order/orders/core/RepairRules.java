@@ -75,7 +75,7 @@ public record RepairRules(Order order, OrderBatch batch) {
             case NOT_POSSIBLE -> false;
             case AS_IT_IS -> true;
             case ACCEPT_PAYMENT -> {
-                order.skipLostVersions(batch.now);
+                order.revision().skipLostVersions();
                 new PaymentRules(order, batch).capturedUnnoticed(Objects.requireNonNull(intent));
                 yield true;
             }
@@ -99,7 +99,7 @@ public record RepairRules(Order order, OrderBatch batch) {
                         instanceof ReduceOrder.Outcome.Reduced)) {
             return false;
         }
-        order.skipLostVersions(batch.now);
+        order.revision().skipLostVersions();
         new RefundRules(order, batch).answered(batch.refundCalls.removeLast(), new Refunded());
         return true;
     }
@@ -113,7 +113,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         if (order.status().hasLeft()) {
             return false;
         }
-        order.skipLostVersions(batch.now);
+        order.revision().skipLostVersions();
         if (!order.status().isEnded()) {
             new LockedOrder(order, batch)
                     .end(new Order.Cancellation(CancelReason.OPERATOR, NOTE, message));

@@ -92,7 +92,7 @@ public record RestatementRules(Order order, OrderBatch batch) {
     private void addFulfilment(List<Restated> events) {
         var at = order.updatedAt();
         if (order.status() == OrderStatus.READY) {
-            var pickup = Objects.requireNonNull(order.pickup());
+            var pickup = Objects.requireNonNull(order.handover().pickup());
             var item = "ORDER_READY " + pickup.collectBy().getEpochSecond();
             batch.settings
                     .fulfilment()
@@ -102,14 +102,14 @@ public record RestatementRules(Order order, OrderBatch batch) {
                                     new Restated(
                                             item, at, OrderEvents.ready(order, store, false))));
         } else if (order.status() == OrderStatus.SHIPPING) {
-            var shipment = Objects.requireNonNull(order.shipment());
+            var shipment = Objects.requireNonNull(order.handover().shipment());
             events.add(
                     new Restated(
                             "ORDER_SHIPPED " + shipment.trackingNumber(),
                             at,
                             OrderEvents.shipped(order, shipment, false)));
         } else if (order.status() == OrderStatus.COLLECTED) {
-            var collectedAt = Objects.requireNonNull(order.receivedAt());
+            var collectedAt = Objects.requireNonNull(order.handover().receivedAt());
             events.add(
                     new Restated(
                             "ORDER_COLLECTED",

@@ -17,9 +17,9 @@ public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
         if (order.status() != OrderStatus.DELIVERED && order.status() != OrderStatus.COLLECTED) {
             return new WithdrawalPeriod(order.status() == OrderStatus.SHIPPING, null);
         }
-        var receivedAt = Objects.requireNonNull(order.receivedAt());
-int days = order.conditions().withdrawalDays();
-var end =
+        var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
+        int days = order.conditions().withdrawalDays();
+        var end =
                 closed.postpone(
                         new ConsumerLaw(law.country(), law.zone(), days).withdrawalEnd(receivedAt),
                         receivedAt);

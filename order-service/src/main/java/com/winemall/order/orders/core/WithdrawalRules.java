@@ -38,8 +38,8 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         if (line.isEmpty()) {
             return new Outcome.NotPossible("The order does not have that many bottles");
         }
-        order.nextVersion(batch.now);
-        batch.events.add(
+        order.revision().touch();
+        batch.publish(
                 new WithdrawalRequested(
                         order.id(),
                         order.version(),
@@ -124,8 +124,8 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                     ? new Outcome.Done(withdrawal)
                     : alreadySettled(withdrawal);
         }
-        order.nextVersion(batch.now);
-        batch.events.add(
+        order.revision().touch();
+        batch.publish(
                 new WithdrawalEnded(
                         order.id(),
                         order.version(),
@@ -210,7 +210,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// An order that was never shipped or collected has no withdrawals, so the query is skipped.
     private List<Withdrawal> all() {
-        return order.status().hasLeft() || !order.withdrawnNumbers().isEmpty()
+        return order.status().hasLeft() || !order.handover().withdrawnNumbers().isEmpty()
                 ? batch.withdrawals.of(order)
                 : List.of();
     }

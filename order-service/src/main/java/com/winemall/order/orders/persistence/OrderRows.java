@@ -12,18 +12,19 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.order.orders.core.Bill;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.Conditions;
-import com.winemall.order.orders.core.DiscountShares;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Order.Cancellation;
-import com.winemall.order.orders.core.Order.Shipment;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderState;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Pickup;
+import com.winemall.order.orders.core.Placement;
+import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.Thresholds;
 import com.winemall.starter.jdbc.SqlTable;
 import java.sql.ResultSet;
@@ -35,7 +36,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Orders as rows of `customer_order`.
@@ -82,10 +82,7 @@ final class OrderRows {
                                     "agreed_free_from",
                                     "bigint",
                                     it -> it.conditions().deliveryFreeFrom()),
-                            column(
-                                    "vat_percent",
-                                    "numeric",
-                                    it -> it.conditions().vatPercent()),
+                            column("vat_percent", "numeric", it -> it.conditions().vatPercent()),
                             column(
                                     "withdrawal_days",
                                     "integer",
@@ -124,23 +121,33 @@ final class OrderRows {
                             column(
                                     "carrier",
                                     "text",
-                                    it -> convert(it.shipment(), Shipment::carrier)),
+                                    it -> convert(it.handover().shipment(), Shipment::carrier)),
                             column(
                                     "parcels",
                                     "jsonb",
-                                    it -> json(convert(it.shipment(), Shipment::parcels))),
+                                    it ->
+                                            json(
+                                                    convert(
+                                                            it.handover().shipment(),
+                                                            Shipment::parcels))),
                             column(
                                     "withdrawn_numbers",
                                     "jsonb",
                                     it ->
-                                            it.withdrawnNumbers().isEmpty()
+                                            it.handover().withdrawnNumbers().isEmpty()
                                                     ? null
-                                                    : json(it.withdrawnNumbers())),
+                                                    : json(it.handover().withdrawnNumbers())),
                             column("fulfilment", "jsonb", it -> json(it.fulfilment())),
-                            column("address_changed_at", "timestamptz", Order::addressChangedAt),
-                            column("box_id", "uuid", Order::boxId),
-                            column("packed_at", "timestamptz", Order::packedAt),
-                            column("contents_changed_at", "timestamptz", Order::contentsChangedAt),
+                            column(
+                                    "address_changed_at",
+                                    "timestamptz",
+                                    it -> it.handover().addressChangedAt()),
+                            column("box_id", "uuid", it -> it.handover().boxId()),
+                            column("packed_at", "timestamptz", it -> it.handover().packedAt()),
+                            column(
+                                    "contents_changed_at",
+                                    "timestamptz",
+                                    it -> it.handover().contentsChangedAt()),
                             column("thresholds", "jsonb", OrderRows::thresholdsJson),
                             column(
                                     "deadline_counts_from",
@@ -148,8 +155,8 @@ final class OrderRows {
                                     Order::deadlineCountsFrom),
                             column("refunded", "boolean", Order::isRefunded),
                             column("units_kept", "integer", Order::unitsKept),
-                            column("pickup", "jsonb", it -> json(it.pickup())),
-                            column("received_at", "timestamptz", Order::receivedAt),
+                            column("pickup", "jsonb", it -> json(it.handover().pickup())),
+                            column("received_at", "timestamptz", it -> it.handover().receivedAt()),
                             column("hold", "text", Order::storedHold),
                             column("in_doubt", "boolean", Order::isInDoubt),
                             column("terms_version", "text", it -> it.checkout().termsVersion()),
@@ -176,7 +183,7 @@ final class OrderRows {
                         row.getLong("discount"),
                         row.getLong("delivery_cost"));
         var checkout =
-                new Order.Checkout(
+                new Checkout(
                         convert(row.getString("coupon_code"), CouponCode::new),
                         row.getString("terms_version"),
                         row.getString("traceparent"),
@@ -215,16 +222,18 @@ final class OrderRows {
     }
 
     private static Conditions conditions(ResultSet row) throws SQLException {
-        return new Conditions(row.getLong("agreed_delivery_cost"), row.getObject("agreed_free_from", Long.class),
-                        row.getBigDecimal("vat_percent"),
-                        row.getInt("withdrawal_days"));
+        return new Conditions(
+                row.getLong("agreed_delivery_cost"),
+                row.getObject("agreed_free_from", Long.class),
+                row.getBigDecimal("vat_percent"),
+                row.getInt("withdrawal_days"));
     }
 
-    private static Order.Placement placement(ResultSet row) throws SQLException {
-        return new Order.Placement(
+    private static Placement placement(ResultSet row) throws SQLException {
+        return new Placement(
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
-                new Order.Terms(
+                new Placement.Terms(
                         OrderOrigin.valueOf(row.getString("origin")),
                         WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
                         convert(row.getObject("sale_id", UUID.class), SaleId::new),
@@ -251,10 +260,8 @@ final class OrderRows {
     }
 
     static @Nullable Fulfilment fulfilment(ResultSet row) throws SQLException {
-        
-        return convert(
-                row.getString("fulfilment"),
-                it -> JSON.readValue(it, Fulfilment.class));
+
+        return convert(row.getString("fulfilment"), it -> JSON.readValue(it, Fulfilment.class));
     }
 
     private static Thresholds thresholds(ResultSet row) throws SQLException {
@@ -276,7 +283,8 @@ final class OrderRows {
         if (carrier == null) {
             return null;
         }
-        return new Shipment(carrier, List.of(JSON.readValue(row.getString("parcels"), Parcel[].class)));
+        return new Shipment(
+                carrier, List.of(JSON.readValue(row.getString("parcels"), Parcel[].class)));
     }
 
     private static @Nullable String json(@Nullable Object value) {

@@ -6,6 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.shop.RewindGate;
@@ -63,8 +64,7 @@ class NewOrders {
                 customer,
                 body.lines().stream().map(NewOrder.Line::item).toList(),
                 Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
-                new Order.Checkout(
-                        coupon, body.termsVersion(), tracing.sampledTraceparent(), placedBy),
+                new Checkout(coupon, body.termsVersion(), tracing.sampledTraceparent(), placedBy),
                 wanted == null
                         ? null
                         : wanted.resolve(

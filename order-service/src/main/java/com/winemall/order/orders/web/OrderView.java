@@ -14,6 +14,7 @@ import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.Pickup;
+import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.StoreId;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -102,20 +103,22 @@ public record OrderView(
                 order.paymentDueAt(),
                 order.position(),
                 order.eventId(),
-                ShipmentView.of(order.shipment()),
+                ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
-                PickupView.of(order.pickup()),
-                !forStaff && order.status() == OrderStatus.READY && order.pickup() != null
-                        ? order.pickup().code()
+                PickupView.of(order.handover().pickup()),
+                !forStaff
+                                && order.status() == OrderStatus.READY
+                                && order.handover().pickup() != null
+                        ? order.handover().pickup().code()
                         : null,
                 order.checkout().termsVersion(),
                 order.isPlaced() ? order.conditions() : null,
                 placedBy == null ? null : placedBy.name(),
                 order.hold(),
-                order.addressChangedAt(),
-                order.packedAt(),
-                order.boxId(),
-                order.status().isInShop() ? order.contentsChangedAt() : null,
+                order.handover().addressChangedAt(),
+                order.handover().packedAt(),
+                order.handover().boxId(),
+                order.status().isInShop() ? order.handover().contentsChangedAt() : null,
                 order.thresholds().couponLapsed() ? true : null,
                 order.replaces(),
                 order.isRefunded() ? true : null,
@@ -130,7 +133,7 @@ public record OrderView(
     @Schema(name = "Shipment")
     public record ShipmentView(String carrier, String trackingNumber, List<Parcel> parcels) {
 
-        static @Nullable ShipmentView of(Order.@Nullable Shipment shipment) {
+        static @Nullable ShipmentView of(@Nullable Shipment shipment) {
             return shipment == null
                     ? null
                     : new ShipmentView(

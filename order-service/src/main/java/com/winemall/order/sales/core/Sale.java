@@ -3,8 +3,8 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.Placement;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -103,8 +103,8 @@ public record Sale(
     }
 
     /// Returns the terms of an order that draws from this sale's allotment.
-    public Order.Terms terms(OrderOrigin origin, WhenOutOfStock whenOutOfStock) {
-        return new Order.Terms(origin, whenOutOfStock, id, plan.paymentWindow());
+    public Placement.Terms terms(OrderOrigin origin, WhenOutOfStock whenOutOfStock) {
+        return new Placement.Terms(origin, whenOutOfStock, id, plan.paymentWindow());
     }
 
     /// Returns the merchant's words if the sale was cancelled, and otherwise null.

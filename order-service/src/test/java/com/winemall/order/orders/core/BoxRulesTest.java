@@ -45,7 +45,7 @@ class BoxRulesTest {
         assertThat(third.batch.events())
                 .hasSize(3)
                 .hasOnlyElementsOfType(OrderEvent.OrderShipped.class);
-        assertThat(all()).map(it -> it.order.shipment()).containsOnly(PARCEL);
+        assertThat(all()).map(it -> it.order.handover().shipment()).containsOnly(PARCEL);
 
         does(first, BoxRules::deliver);
         assertThat(all()).map(it -> it.order.status()).containsOnly(OrderStatus.DELIVERED);
@@ -156,7 +156,7 @@ class BoxRulesTest {
         first.cancelled();
 
         assertThat(first.order.status()).isEqualTo(OrderStatus.CANCELLED);
-        assertThat(third.order.boxId()).isNull();
+        assertThat(third.order.handover().boxId()).isNull();
         assertThat(third.order.total()).isEqualTo(83_000);
     }
 
@@ -231,7 +231,7 @@ class BoxRulesTest {
                         customer,
                         anOrder().order.lines(),
                         WhenOutOfStock.CANCEL,
-                        Order.Checkout.NONE,
+                        Checkout.NONE,
                         TO_ADDRESS,
                         StoredOrder.TIMES,
                         StoredOrder.NOON);

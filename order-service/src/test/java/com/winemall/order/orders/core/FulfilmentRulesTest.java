@@ -55,9 +55,9 @@ class FulfilmentRulesTest {
 
         assertThat(it.batch.events()).containsExactly(new OrderCollected(ID, 7, CUSTOMER, NOON));
         assertThat(it.order)
-                .extracting(Order::status, Order::dueAt, Order::receivedAt)
+                .extracting(Order::status, Order::dueAt, each -> each.handover().receivedAt())
                 .containsExactly(OrderStatus.COLLECTED, null, NOON);
-        assertThat(it.order.pickup().collection().staffName()).isEqualTo("Lee");
+        assertThat(it.order.handover().pickup().collection().staffName()).isEqualTo("Lee");
     }
 
     @Test
@@ -89,18 +89,18 @@ class FulfilmentRulesTest {
         assertThat(it.event(OrderShipped.class).corrected()).isNull();
         assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
         it.assertUnchanged();
-        ship(it, new Order.Shipment("Vine Post", "2"));
+        ship(it, new Shipment("Vine Post", "2"));
         assertThat(it.event(OrderShipped.class).corrected()).isTrue();
 
         assertThat(does(it, FulfilmentRules::withdrawShipment)).isInstanceOf(Outcome.Done.class);
         assertThat(it.order)
-                .extracting(Order::status, Order::shipment)
+                .extracting(Order::status, each -> each.handover().shipment())
                 .containsExactly(OrderStatus.PREPARING, null);
         ship(it, PARCEL);
         assertThat(does(it, FulfilmentRules::deliver)).isInstanceOf(Outcome.Done.class);
 
         assertThat(it.order)
-                .extracting(Order::status, Order::receivedAt)
+                .extracting(Order::status, each -> each.handover().receivedAt())
                 .containsExactly(OrderStatus.DELIVERED, NOON);
         assertThat(List.of(ship(it, PARCEL), does(it, FulfilmentRules::withdrawShipment)))
                 .hasOnlyElementsOfType(Outcome.WrongStatus.class);
@@ -173,7 +173,8 @@ class FulfilmentRulesTest {
         assertThat(changeAddress(it, TO_OFFICE, false)).isInstanceOf(Outcome.Done.class);
         assertThat(it.event(AddressChanged.class).byStaff()).isFalse();
         assertThat(it.order)
-                .extracting(Order::fulfilment, Order::total, Order::addressChangedAt)
+                .extracting(
+                        Order::fulfilment, Order::total, each -> each.handover().addressChangedAt())
                 .containsExactly(TO_OFFICE, TOTAL, NOON);
 
         does(it, FulfilmentRules::pack);
@@ -204,7 +205,8 @@ class FulfilmentRulesTest {
 
         assertThat(it.batch.events()).isEmpty();
         assertThat(it.order)
-                .extracting(Order::fulfilment, Order::addressChangedAt, Order::dueAt)
+                .extracting(
+                        Order::fulfilment, each -> each.handover().addressChangedAt(), Order::dueAt)
                 .containsExactly(TO_OFFICE, null, StoredOrder.DUE);
         assertThat(changeAddress(it.paying(), TO_ADDRESS, false))
                 .isInstanceOf(Outcome.WrongStatus.class);
@@ -229,9 +231,7 @@ class FulfilmentRulesTest {
     @Test
     void a_second_parcel_is_no_correction() {
         var it = anOrder().paid();
-        var two =
-                new Order.Shipment(
-                        "Vine Post", List.of(new Parcel("1", null), new Parcel("2", null)));
+        var two = new Shipment("Vine Post", List.of(new Parcel("1", null), new Parcel("2", null)));
         ship(it, PARCEL);
 
         ship(it, two);
@@ -265,7 +265,7 @@ class FulfilmentRulesTest {
                 70_000L);
         assertThat(
                         List.of(
-                                ship(byLines, new Order.Shipment("Vine Post", "2")),
+                                ship(byLines, new Shipment("Vine Post", "2")),
                                 does(byLines, FulfilmentRules::withdrawShipment)))
                 .containsOnly(new Outcome.Refunded());
     }
@@ -333,7 +333,7 @@ class FulfilmentRulesTest {
         return does(it, rules -> rules.collect(code, CUSTOMER, "Lee"));
     }
 
-    private static Outcome ship(StoredOrder it, Order.Shipment shipment) {
+    private static Outcome ship(StoredOrder it, Shipment shipment) {
         return does(it, rules -> rules.ship(shipment));
     }
 
@@ -347,7 +347,7 @@ class FulfilmentRulesTest {
 
         it.refund(BAROLO, 1, true);
 
-        assertThat(it.order.packedAt()).isNull();
+        assertThat(it.order.handover().packedAt()).isNull();
         assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
                 .isInstanceOf(Outcome.ContentsNotChecked.class);
         it.then(locked -> locked.fulfilment().pack());
@@ -385,7 +385,7 @@ class FulfilmentRulesTest {
 
         it.then(locked -> locked.fulfilment().withdrawShipment());
 
-        assertThat(it.order.packedAt()).isNull();
+        assertThat(it.order.handover().packedAt()).isNull();
         assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
                 .isInstanceOf(Outcome.ContentsNotChecked.class);
     }
@@ -412,7 +412,7 @@ class FulfilmentRulesTest {
         assertThat(it.event(OrderEvent.DeliveryWithdrawn.class).version())
                 .isEqualTo(it.order.version());
         assertThat(it.order.status()).isEqualTo(OrderStatus.SHIPPING);
-        assertThat(it.order.receivedAt()).isNull();
+        assertThat(it.order.handover().receivedAt()).isNull();
         assertThat(does(it, FulfilmentRules::withdrawDelivery))
                 .isInstanceOf(Outcome.WrongStatus.class);
     }

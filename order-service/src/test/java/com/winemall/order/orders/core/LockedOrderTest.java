@@ -278,7 +278,7 @@ class LockedOrderTest {
                         ID,
                         CUSTOMER,
                         LineItem.agreed(ALMAVIVA, 2, 30_000),
-                        new Order.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null),
+                        new Placement.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null),
                         TIMES,
                         NOON));
     }

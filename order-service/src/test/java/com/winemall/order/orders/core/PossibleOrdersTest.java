@@ -165,7 +165,7 @@ class PossibleOrdersTest {
                 Fulfilment.delivery(
                         new Fulfilment.Address("Lee", "02", "", "1 Queen's Road", "3F", "HK"));
         var twoParcels =
-                new Order.Shipment(
+                new Shipment(
                         "CJ", List.of(new Parcel("1", "https://cj.test/1"), new Parcel("2", null)));
         return List.of(
                 locked -> locked.cancel(BY_CUSTOMER),
@@ -280,11 +280,11 @@ class PossibleOrdersTest {
                         order.total() > 0,
                         order.eventId() != null,
                         order.fulfilment() == null ? null : order.fulfilment().type(),
-                        order.pickup() != null,
+                        order.handover().pickup() != null,
                         order.hold(),
-                        order.packedAt() != null,
-                        order.addressChangedAt() != null,
-                        order.status().isInShop() && order.contentsChangedAt() != null,
+                        order.handover().packedAt() != null,
+                        order.handover().addressChangedAt() != null,
+                        order.status().isInShop() && order.handover().contentsChangedAt() != null,
                         order.isRefunded(),
                         order.cancellation() != null,
                         refund == null ? null : refund.state())

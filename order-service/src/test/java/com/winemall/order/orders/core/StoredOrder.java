@@ -72,7 +72,7 @@ public final class StoredOrder {
     static final Order.Cancellation BY_STAFF =
             new Order.Cancellation(CancelReason.OPERATOR, "broken");
     static final ConsumerLaw LAW = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
-    static final Order.Shipment PARCEL = new Order.Shipment("Vine Post", "1");
+    static final Shipment PARCEL = new Shipment("Vine Post", "1");
     static final LocalizedText SEOUL = new LocalizedText("서울", "Seoul");
     static final Store STORE =
             new Store(new StoreId(new UUID(1, 1)), SEOUL, SEOUL, SEOUL, "104-81-00000");
@@ -126,7 +126,7 @@ public final class StoredOrder {
                         CUSTOMER,
                         lines,
                         WhenOutOfStock.CANCEL,
-                        Order.Checkout.NONE,
+                        Checkout.NONE,
                         wanted,
                         TIMES,
                         NOON));
@@ -170,7 +170,7 @@ public final class StoredOrder {
                         ID,
                         CUSTOMER,
                         LineItem.ordered(ALMAVIVA, 2, null),
-                        new Order.Terms(
+                        new Placement.Terms(
                                 whenOutOfStock == WhenOutOfStock.RESERVE
                                         ? OrderOrigin.QUEUE
                                         : OrderOrigin.ADMISSION,
@@ -212,8 +212,10 @@ public final class StoredOrder {
     /// One transaction that has locked another order, too.
     <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
         var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, law, vat);
-if (!order.isPlaced()) { order.agree(settings.conditions()); }
-var sources =
+        if (!order.isPlaced()) {
+            order.agree(settings.conditions());
+        }
+        var sources =
                 new OrderBatch.Sources(
                         _ -> Stream.ofNullable(payment).toList(),
                         _ -> Stream.ofNullable(extension).toList(),
@@ -362,7 +364,9 @@ var sources =
                                 batch.changedReductions(),
                                 batch.changedRefunds(),
                                 batch.changedDisputes(),
-                                batch.changedWithdrawals(), batch.returnedMoney(), batch.events()))
+                                batch.changedWithdrawals(),
+                                batch.returnedMoney(),
+                                batch.events()))
                 .allMatch(List::isEmpty);
     }
 
@@ -405,6 +409,6 @@ var sources =
         ReflectionUtils.shallowCopyFieldState(
                 Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
         var placement = ReflectionTestUtils.getField(order, "placement");
-        return new Order((Order.Placement) Objects.requireNonNull(placement), state);
+        return new Order((Placement) Objects.requireNonNull(placement), state);
     }
 }
