@@ -1,5 +1,6 @@
 package com.winemall.allinone;
 
+import org.springframework.web.service.annotation.HttpExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
@@ -129,6 +130,10 @@ class CallRolesTest {
     }
 
     private static Stream<String> targets(Method method) {
+        var shared = findMergedAnnotation(method, HttpExchange.class);
+        if (shared != null) {
+            return Stream.of(shared.method() + " " + shared.url());
+        }
         var own = findMergedAnnotation(method, RequestMapping.class);
         if (own == null) {
             return Stream.of();

@@ -3,7 +3,7 @@ package com.winemall.notification.lookup;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.settings.InvalidSetting;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import jakarta.validation.constraints.NotNull;

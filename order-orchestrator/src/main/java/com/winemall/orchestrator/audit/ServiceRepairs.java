@@ -3,7 +3,7 @@ package com.winemall.orchestrator.audit;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.audit.Repair;
 import com.winemall.starter.audit.Repairs;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.web.HttpTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;

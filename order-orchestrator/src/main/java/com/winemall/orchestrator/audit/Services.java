@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.web.HttpTimeouts;
 import java.net.URI;
 import java.time.Duration;

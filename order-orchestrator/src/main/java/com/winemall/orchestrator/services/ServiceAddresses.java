@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.services;
 
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import jakarta.validation.constraints.NotEmpty;
 import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -9,7 +9,7 @@ import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.ToldCustomer;
 import com.winemall.starter.audit.Check;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

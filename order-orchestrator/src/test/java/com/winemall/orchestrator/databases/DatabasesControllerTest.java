@@ -9,7 +9,7 @@ import com.winemall.orchestrator.databases.DatabasesController.Databases;
 import com.winemall.orchestrator.services.ServiceAddresses;
 import com.winemall.starter.database.DatabaseState;
 import com.winemall.starter.database.RewindResolution;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.rewind.Rewind;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;

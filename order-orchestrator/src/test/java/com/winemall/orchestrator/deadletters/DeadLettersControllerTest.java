@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.orchestrator.deadletters.FakeDeadLetters.Letter;
 import com.winemall.orchestrator.services.ServiceAddresses;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;

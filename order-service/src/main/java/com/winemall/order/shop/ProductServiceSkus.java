@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;

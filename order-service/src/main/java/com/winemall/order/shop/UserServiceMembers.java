@@ -2,7 +2,7 @@ package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.shop.Members.Member;
-import com.winemall.starter.instances.Instances;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;

@@ -1,5 +1,6 @@
 package com.winemall.user.token;
 
+import com.winemall.starter.calls.api.AuditorApi;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
@@ -20,7 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
 /// Issues tokens for the scheduled audit in exchange for a shared secret. The gateway has no route
 /// to it.
 @RestController
-class AuditorController {
+class AuditorController implements AuditorApi {
 
     private static final SecretSetting SETTING =
             new SecretSetting("winemall.auditor.secret", "this-auditor-is-for-the-local-mall-only");
@@ -41,8 +42,8 @@ class AuditorController {
         this.tokens = tokens;
     }
 
-    @PostMapping("/auditor/token")
-    Token token(@Valid @RequestBody Credentials body) {
+    @Override
+    public Token token( Credentials body) {
         if (secretHash == null
                 || !MessageDigest.isEqual(secretHash, Sha256.of(body.secret().value()))) {
             throw new ProblemException(
@@ -51,11 +52,6 @@ class AuditorController {
         var token = tokens.issueToAuditor(TOKEN_LIFETIME);
         return new Token(token.value(), "Bearer", token.expiresIn().toSeconds());
     }
-
-    record Credentials(@NotNull Secret secret) {}
-
-    /// @param expiresIn seconds until the token expires
-    record Token(Secret accessToken, String tokenType, long expiresIn) {}
 
     /// @param secret shared with order-orchestrator; without one, no token is issued
     @ConfigurationProperties("winemall.auditor")

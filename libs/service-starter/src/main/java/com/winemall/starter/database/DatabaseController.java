@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// This service's part of `/api/databases`, on its own port: the gateway has no route to it.
 @RestController
-class DatabaseController {
+class DatabaseController implements DatabaseApi {
 
     private final Rewinds rewinds;
     private final ClockOffsets clocks;
@@ -27,15 +27,13 @@ class DatabaseController {
         this.service = environment.getRequiredProperty("spring.application.name");
     }
 
-    @GetMapping("/database")
+    @Override public
     DatabaseState state() {
         return new DatabaseState(service, rewinds.open().orElse(null), clocks.differing());
     }
 
-    @PostMapping("/database/rewinds/{id}/resolution")
-    DatabaseState resolve(
-            @PathVariable UUID id, @Valid @RequestBody RewindResolution body, Caller caller) {
-        if (!rewinds.resolve(id, caller.name() + " (" + caller.id() + ")", body.reason())) {
+    @Override public DatabaseState resolve(UUID id, RewindResolution body) {
+ if (!rewinds.resolve(id, Caller.current().nameAndId(), body.reason())) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "There is no rewind " + id);
         }
         return state();

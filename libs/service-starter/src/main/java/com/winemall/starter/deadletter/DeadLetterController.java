@@ -23,8 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// The dead letters of this service, for administrators.
 @RestController
-@RequestMapping("/dead-letters")
-class DeadLetterController {
+class DeadLetterController implements DeadLetterApi {
 
     private static final Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The dead letter was already redriven or discarded");
@@ -40,27 +39,18 @@ class DeadLetterController {
         this.service = environment.getRequiredProperty("spring.application.name");
     }
 
-    /// The newest first.
-    @GetMapping
-    PageOf<DeadLetterView> search(
-            @RequestParam(required = false) @Nullable String topic,
-            @RequestParam(required = false) @Nullable Status status,
-            @RequestParam(required = false) @Nullable String q,
-            @Valid Paging paging) {
-        var search = new Search(topic, status, q);
+    @Override public PageOf<DeadLetterView> search(@Nullable String topic, @Nullable Status status, @Nullable String q, Paging paging) {
+var search = new Search(topic, status, q);
         var letters = table.search(search, paging.offset(), paging.size());
         return PageOf.of(letters, paging, () -> table.count(search)).map(this::view);
     }
 
-    /// If the consumer fails again, the answer is the waiting dead letter with the new error.
-    @PostMapping("/{id}/redrive")
-    DeadLetterView redrive(@PathVariable UUID id, Caller caller) {
-        return answer(handler.redrive(id, actor(caller)), id);
+    @Override public DeadLetterView redrive(UUID id) {
+return answer(handler.redrive(id, Caller.current().nameAndId()), id);
     }
 
-    @PostMapping("/{id}/discard")
-    DeadLetterView discard(@PathVariable UUID id, @Valid @RequestBody Discard body, Caller caller) {
-        return answer(handler.discard(id, actor(caller), body.reason()), id);
+    @Override public DeadLetterView discard(UUID id, Discard body) {
+return answer(handler.discard(id, Caller.current().nameAndId(), body.reason()), id);
     }
 
     private DeadLetterView answer(Outcome outcome, UUID id) {
@@ -77,9 +67,5 @@ class DeadLetterController {
 
     private DeadLetterView view(DeadLetter letter) {
         return DeadLetterView.of(letter, service);
-    }
-
-    private static String actor(Caller caller) {
-        return caller.name() + " (" + caller.id() + ")";
     }
 }

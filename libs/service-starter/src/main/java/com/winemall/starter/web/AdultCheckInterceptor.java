@@ -34,11 +34,11 @@ final class AdultCheckInterceptor implements HandlerInterceptor {
             HttpServletRequest request, HttpServletResponse response, Object handler) {
         var adultCheck = age.adultCheck().get();
         if (!forOrdering && adultCheck == AdultsOnly.ACCESS) {
-            age.requireForCatalogue(CallerArgumentResolver.current());
+            age.requireForCatalogue(Caller.current());
         } else if (forOrdering
                 && adultCheck != AdultsOnly.OFF
                 && request.getMethod().equals("POST")) {
-            age.requireForOrdering(CallerArgumentResolver.current());
+            age.requireForOrdering(Caller.current());
         }
         return true;
     }

@@ -1,5 +1,7 @@
 package com.winemall.starter.web;
 
+import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolder;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.AccountPeriod;
@@ -69,6 +71,28 @@ public record Caller(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "Open the link in the mail that we sent you, then refresh your access token");
         }
+    }
+
+    /// Returns the caller of the request that this thread handles. A controller uses this instead of
+    /// a parameter if it shares its interface with a client.
+    ///
+    /// @throws ProblemException `UNAUTHENTICATED`
+    public static Caller current() {
+        return of(currentToken());
+    }
+
+    /// Returns the `Authorization` header with which to call another service for [#current].
+    public static String currentAuthorization() {
+        return "Bearer " + currentToken().getTokenValue();
+    }
+
+    private static Jwt currentToken() {
+        var authentication = SecurityContextHolder.getContext().getAuthentication();
+        if (!(authentication instanceof JwtAuthenticationToken token)) {
+            throw new ProblemException(
+                    CommonProblem.UNAUTHENTICATED, "Log in and send the access token");
+        }
+        return token.getToken();
     }
 
     /// @param token verified

@@ -28,16 +28,6 @@ final class CallerArgumentResolver implements HandlerMethodArgumentResolver {
         // `isOptional` comes last, because it parses the method's annotations in each call.
         return !(authentication instanceof JwtAuthenticationToken) && parameter.isOptional()
                 ? null
-                : current();
-    }
-
-    /// @throws ProblemException `UNAUTHENTICATED`
-    static Caller current() {
-        var authentication = SecurityContextHolder.getContext().getAuthentication();
-        if (!(authentication instanceof JwtAuthenticationToken token)) {
-            throw new ProblemException(
-                    CommonProblem.UNAUTHENTICATED, "Log in and send the access token");
-        }
-        return Caller.of(token.getToken());
+                : Caller.current();
     }
 }

@@ -1,4 +1,4 @@
-package com.winemall.starter.instances;
+package com.winemall.starter.calls;
 
 import java.net.ConnectException;
 import java.net.URI;

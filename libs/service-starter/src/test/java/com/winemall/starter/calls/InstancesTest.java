@@ -1,4 +1,4 @@
-package com.winemall.starter.instances;
+package com.winemall.starter.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

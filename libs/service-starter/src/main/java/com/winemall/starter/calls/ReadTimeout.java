@@ -1,0 +1,16 @@
+package com.winemall.starter.calls;
+
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
+import java.lang.annotation.Retention;
+/// How long the client of an interface waits for an answer. An interface without this annotation
+/// gets [#DEFAULT_SECONDS].
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface ReadTimeout {
+
+    int DEFAULT_SECONDS = 5;
+
+    int seconds();
+}
