@@ -1,5 +1,7 @@
 package com.winemall.user;
 
+import org.springframework.modulith.core.ApplicationModules;
+import org.junit.jupiter.api.Test;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -10,4 +12,10 @@ import com.winemall.test.ArchitectureRules;
 class ArchitectureTest {
 
     @ArchTest static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
+
+    /// A module uses only the modules that its `package-info` allows.
+    @Test
+    void the_modules_keep_to_their_walls() {
+        ApplicationModules.of(UserApplication.class).verify();
+    }
 }

@@ -1,5 +1,7 @@
 /// The first administrator, from configuration.
+@ApplicationModule(allowedDependencies = {"email", "member", "password"})
 @NullMarked
 package com.winemall.user.admin;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /// The merchant's groups of customers.
+@ApplicationModule(allowedDependencies = {"member"})
 @NullMarked
 package com.winemall.user.group;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /// Who a member is, as an agency says, and whether that person may buy wine.
+@ApplicationModule(allowedDependencies = {"member", "secret", "token"})
 @NullMarked
 package com.winemall.user.identity;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

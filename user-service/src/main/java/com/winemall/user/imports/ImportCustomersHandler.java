@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
 import com.winemall.user.group.CustomerGroups;
-import com.winemall.user.member.AdvertisingConsents;
+import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
 import com.winemall.user.member.FormerMailboxes;

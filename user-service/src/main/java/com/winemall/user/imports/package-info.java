@@ -1,5 +1,7 @@
 /// The import of the merchant's customers from a file (ADR 66).
+@ApplicationModule(allowedDependencies = {"consent", "group", "member", "password"})
 @NullMarked
 package com.winemall.user.imports;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

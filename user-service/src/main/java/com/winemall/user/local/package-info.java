@@ -1,5 +1,7 @@
 /// For the local mall only.
+@ApplicationModule(allowedDependencies = {"member", "password", "secret", "session", "token"})
 @NullMarked
 package com.winemall.user.local;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -10,7 +10,7 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.PasswordVerifier;
-import com.winemall.user.member.SignUpWithoutPasswordHandler;
+import com.winemall.user.account.SignUpWithoutPasswordHandler;
 import com.winemall.user.member.VerifiedPassword;
 import com.winemall.user.oidc.Identity;
 import com.winemall.user.secondfactor.SecondFactors;

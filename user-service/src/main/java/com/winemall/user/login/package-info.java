@@ -1,5 +1,7 @@
 /// Login, refresh and logout over HTTP.
+@ApplicationModule(allowedDependencies = {"account", "member", "oidc", "password", "secondfactor", "secret", "session", "token"})
 @NullMarked
 package com.winemall.user.login;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

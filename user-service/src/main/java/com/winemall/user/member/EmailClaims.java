@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 /// Reserves e-mail addresses until the transaction ends. The constraints of `member` would refuse a
 /// taken address as well, but PostgreSQL would then write the address into its log.
 @Component
-class EmailClaims {
+public class EmailClaims {
 
     private final JdbcClient jdbc;
 
@@ -30,7 +30,7 @@ class EmailClaims {
     /// Reserves an address for a locked member who is about to confirm it.
     ///
     /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
-    void claimForConfirmation(Member member, EmailAddress email) {
+    public void claimForConfirmation(Member member, EmailAddress email) {
         claim(List.of(member), List.of(email), true);
     }
 

@@ -16,12 +16,12 @@ public final class EmailTaken extends ProblemException {
 
     private static final String DETAIL = "Log in, or use another address";
 
-    EmailTaken() {
+    public EmailTaken() {
         super(UserProblem.EMAIL_TAKEN, DETAIL);
     }
 
     /// The client is told if the account is unclaimed, so that it can offer the link to claim it.
-    EmailTaken(Member holder) {
+    public EmailTaken(Member holder) {
         super(
                 UserProblem.EMAIL_TAKEN,
                 holder.isUnclaimed()
@@ -31,7 +31,7 @@ public final class EmailTaken extends ProblemException {
     }
 
     /// Runs a write of members, and throws this exception if a constraint refuses an address.
-    static void ifRefused(Runnable write) {
+    public static void ifRefused(Runnable write) {
         try {
             write.run();
         } catch (DuplicateKeyException e) {

@@ -32,7 +32,7 @@ public class FormerMailboxes implements KeepsRows {
         this.clock = clock;
     }
 
-    void add(EmailAddress email) {
+    public void add(EmailAddress email) {
         jdbc.sql(
                         """
                         insert into former_mailbox (mailbox_hash, left_at)
@@ -45,7 +45,7 @@ public class FormerMailboxes implements KeepsRows {
                 .update();
     }
 
-    boolean include(EmailAddress email) {
+    public boolean include(EmailAddress email) {
         return !among(List.of(email)).isEmpty();
     }
 

@@ -53,7 +53,7 @@ public class LeaveHandler {
     }
 
     /// @throws ProblemException `LAST_ADMINISTRATOR`
-    void handle(VerifiedPassword verified) {
+    public void handle(VerifiedPassword verified) {
         administrators.lock();
         delete(verifier.lock(verified));
     }
@@ -61,7 +61,7 @@ public class LeaveHandler {
     /// Deletes an account that its owner had deleted before the database went back in time.
     ///
     /// @throws ProblemException `LAST_ADMINISTRATOR`
-    void deleteAgain(CustomerId id) {
+    public void deleteAgain(CustomerId id) {
         administrators.lock();
         members.findLockedById(id.value()).ifPresent(this::delete);
     }

@@ -146,7 +146,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
     }
 
     /// False for a member who has signed up at a provider and has not set one.
-    boolean hasPassword() {
+    public boolean hasPassword() {
         return !Passwords.isNone(passwordHash);
     }
 
@@ -256,7 +256,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         unclaimed = true;
     }
 
-    void claim() {
+    public void claim() {
         unclaimed = false;
     }
 
@@ -309,7 +309,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         note = newNote;
     }
 
-    /// [AdvertisingConsents#record] has to add the decision to the history.
+    /// `AdvertisingConsents.record` has to add the decision to the history.
     public void decide(AdvertisingChoice choice) {
         advertisingAgreed = choice.agreed();
         advertisingDecidedAt = choice.decidedAt();
@@ -332,7 +332,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
     /// The change takes effect with the next access token.
     ///
     /// @return whether the member had another grade
-    boolean changeGrade(Grade next) {
+    public boolean changeGrade(Grade next) {
         if (grade == next) {
             return false;
         }
@@ -342,12 +342,12 @@ public final class Member extends EntityWithAssignedId<UUID> {
 
     /// Sets the time from which the account can take part in new sales and campaigns. It is needed
     /// if the mailbox or the person had another account before.
-    void countFrom(@Nullable Instant from) {
+    public void countFrom(@Nullable Instant from) {
         periodFrom = from;
     }
 
     /// @param confirmed replaces the current address if it is another one
-    void confirmEmail(EmailAddress confirmed, Instant now) {
+    public void confirmEmail(EmailAddress confirmed, Instant now) {
         var choice = advertising();
         if (!emailConfirmed
                 && choice != null
@@ -368,7 +368,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         administrator = newRole == Role.ADMIN;
     }
 
-    void changePassword(String newHash) {
+    public void changePassword(String newHash) {
         passwordHash = newHash;
     }
 }

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Repository;
 
 /// The table `member_change`, and the versions of members.
 @Repository
-class MemberChanges {
+public class MemberChanges {
 
     private final JdbcClient jdbc;
 
@@ -32,7 +32,7 @@ class MemberChanges {
 
     /// Gives the member a version that is newer than both its own and this one. The transaction
     /// must not have loaded the member yet.
-    void raiseVersionAbove(CustomerId member, long version) {
+    public void raiseVersionAbove(CustomerId member, long version) {
         jdbc.sql("update member set version = greatest(version, :version) + 1 where id = :id")
                 .param("id", member.value())
                 .param("version", version)

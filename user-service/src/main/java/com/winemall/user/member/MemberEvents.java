@@ -34,12 +34,12 @@ public class MemberEvents {
     }
 
     /// @param changes each made a new version of its member
-    void publish(UserEvent... changes) {
+    public void publish(UserEvent... changes) {
         published.note(Stream.of(changes).map(UserEvent::customerId).toList());
         outbox.add(Stream.of(changes).map(change -> outgoing(change)).toList());
     }
 
-    void publishChange(Member member) {
+    public void publishChange(Member member) {
         publishChanges(List.of(member));
     }
 

@@ -1,5 +1,8 @@
-/// Members: sign-up, profile, leaving. Other services learn of changes from `user.events`.
+/// The member, and the rules that every change of one keeps. Other services learn of changes from
+/// `user.events`.
+@ApplicationModule(allowedDependencies = {"password", "secret", "session"})
 @NullMarked
 package com.winemall.user.member;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

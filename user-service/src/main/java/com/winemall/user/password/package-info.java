@@ -1,5 +1,7 @@
 /// Password hashing, and limits for guessing.
+@ApplicationModule(allowedDependencies = {"secret"})
 @NullMarked
 package com.winemall.user.password;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

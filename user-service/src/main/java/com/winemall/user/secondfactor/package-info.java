@@ -1,5 +1,7 @@
 /// A second factor beside the password: codes of an app on the member's phone.
+@ApplicationModule(allowedDependencies = {"member", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.secondfactor;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /// Logins and their refresh tokens.
+@ApplicationModule(allowedDependencies = {"secret"})
 @NullMarked
 package com.winemall.user.session;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

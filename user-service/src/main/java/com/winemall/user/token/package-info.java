@@ -1,5 +1,7 @@
 /// Access tokens and the keys that sign them.
+@ApplicationModule(allowedDependencies = {"member", "secret", "session"})
 @NullMarked
 package com.winemall.user.token;
 
+import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-package com.winemall.user.member;
+package com.winemall.user.email;
 
+import com.winemall.user.member.EmailAddress;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.timer.KeepsRows;

@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.user.email;
 
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;

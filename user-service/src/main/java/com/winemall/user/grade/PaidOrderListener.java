@@ -1,5 +1,8 @@
-package com.winemall.user.member;
+package com.winemall.user.grade;
 
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
@@ -15,7 +18,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.tokens.Grade;
-import com.winemall.user.member.OrderBottles.Row;
+import com.winemall.user.grade.OrderBottles.Row;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +33,7 @@ import org.springframework.stereotype.Component;
 /// 100 bottles that were not cancelled, refunded or charged back. Bottles of several orders are not
 /// added up.
 @Component
-class PaidOrderListener extends BatchListener<OrderEvent> {
+public class PaidOrderListener extends BatchListener<OrderEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(PaidOrderListener.class);
 
@@ -74,7 +77,7 @@ class PaidOrderListener extends BatchListener<OrderEvent> {
     /// Makes up for lost events about an order, and grades its customer again.
     ///
     /// @param paidBy the customer, if the order makes them a VIP; else null
-    void correct(OrderId order, @Nullable CustomerId paidBy) {
+    public void correct(OrderId order, @Nullable CustomerId paidBy) {
         orders.replace(
                         new Row(
                                 order,

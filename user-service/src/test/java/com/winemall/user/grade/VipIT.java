@@ -1,4 +1,4 @@
-package com.winemall.user.vip;
+package com.winemall.user.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.user.grade;
 
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Repository;
 /// The table `order_units`, whose column `units` counts bottles. The bottles of an order can only
 /// fall, so messages may arrive in any order and more than once.
 @Repository
-class OrderBottles {
+public class OrderBottles {
 
     private final JdbcClient jdbc;
 
@@ -67,7 +67,7 @@ class OrderBottles {
     }
 
     /// The member's oldest paid order that still has so many bottles.
-    Optional<OrderId> withAtLeast(int bottles, UUID member) {
+    public Optional<OrderId> withAtLeast(int bottles, UUID member) {
         return jdbc.sql(
                         """
                         select order_id

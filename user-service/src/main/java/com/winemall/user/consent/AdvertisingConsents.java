@@ -1,5 +1,9 @@
-package com.winemall.user.member;
+package com.winemall.user.consent;
 
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.Members;
 import static com.winemall.starter.jdbc.SqlArrays.booleans;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 import static java.util.Objects.requireNonNull;

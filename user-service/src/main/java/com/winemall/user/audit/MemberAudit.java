@@ -1,5 +1,7 @@
-package com.winemall.user.member;
+package com.winemall.user.audit;
 
+import com.winemall.user.member.LeaveHandler;
+import com.winemall.user.grade.PaidOrderListener;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.starter.audit.AuditChanges;

@@ -1,9 +1,18 @@
-package com.winemall.user.member;
+package com.winemall.user.account;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
+import com.winemall.user.email.EmailTokens;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
+import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.member.PersonName;
+import com.winemall.user.member.ShopLanguage;
+import com.winemall.user.member.VerifiedPassword;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.session.Sessions;

@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.user.account;
 
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.anAddress;
@@ -18,6 +18,9 @@ import com.winemall.user.AtOnce;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.WatchedEncoder;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.NewMember;
+import com.winemall.user.member.RegisterMembersHandler;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
-package com.winemall.user.member;
+package com.winemall.user.directory;
 
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import java.text.Normalizer;

@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
@@ -10,8 +10,23 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.EmailTokens.Purpose;
-import com.winemall.user.member.UpdateProfileHandler.UpdateProfile;
+import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
+import com.winemall.user.consent.AdvertisingConsents;
+import com.winemall.user.email.ConfirmEmailHandler;
+import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.LeaveHandler;
+import com.winemall.user.member.MailAddress;
+import com.winemall.user.member.Members;
+import com.winemall.user.member.NewMember;
+import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.member.PersonName;
+import com.winemall.user.member.Profile;
+import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.session.Sessions;
@@ -57,10 +72,7 @@ class MemberController {
 
     private static final Logger log = LoggerFactory.getLogger(MemberController.class);
 
-    private static final int FOUND_MAX = 20;
-
     private final Members members;
-    private final MemberFinder finder;
     private final RegisterMembersHandler registerMembers;
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
@@ -74,7 +86,6 @@ class MemberController {
 
     MemberController(
             Members members,
-            MemberFinder finder,
             RegisterMembersHandler registerMembers,
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
@@ -86,7 +97,6 @@ class MemberController {
             ProofsOfWork proofs,
             Idempotency idempotency) {
         this.members = members;
-        this.finder = finder;
         this.registerMembers = registerMembers;
         this.updateProfile = updateProfile;
         this.confirmEmail = confirmEmail;
@@ -144,38 +154,6 @@ class MemberController {
                 .body(Profile.of(member));
     }
 
-    /// Lets staff find a customer who has written to the shop, by the exact address.
-    @Operation(summary = "Find a member by e-mail address")
-    @GetMapping
-    List<Profile> find(@RequestParam String email) {
-        return members.findByEmailKey(email.toLowerCase(Locale.ROOT)).stream()
-                .map(Profile::of)
-                .toList();
-    }
-
-    /// Lets staff find a customer who calls, by parts of the name or the address.
-    @Operation(summary = "Search for members by name or address")
-    @GetMapping("/search")
-    List<Profile> search(@Valid MemberSearch words) {
-        return finder.search(words.q(), FOUND_MAX).stream().map(Profile::of).toList();
-    }
-
-    /// This is a POST, because lists of customers are too long for a query string. Unknown
-    /// customers are left out.
-    @Operation(summary = "Look up many members at once")
-    @PostMapping("/lookups")
-    List<Profile> lookUp(@Valid @RequestBody Lookup body) {
-        var keys =
-                Objects.requireNonNullElse(body.emails(), List.<String>of()).stream()
-                        .map(email -> email.toLowerCase(Locale.ROOT))
-                        .toList();
-        return members
-                .findByIdInOrEmailKeyIn(Objects.requireNonNullElse(body.ids(), List.of()), keys)
-                .stream()
-                .map(Profile::of)
-                .toList();
-    }
-
     @Operation(summary = "Get the member's profile")
     @GetMapping("/me")
     Profile own(Caller caller) {
@@ -217,61 +195,12 @@ class MemberController {
         return Profile.of(updateProfile.handle(verified, update, update.password()));
     }
 
-    /// Sends a link to the new address, which replaces the old one once it is confirmed. If the
-    /// request names the current address, its link is sent again.
-    @Operation(summary = "Ask to change the member's e-mail address")
-    @PostMapping("/me/email")
-    @ResponseStatus(HttpStatus.ACCEPTED)
-    void changeEmail(
-            Caller caller,
-            @AuthenticationPrincipal Jwt token,
-            @Valid @RequestBody ChangeEmail body,
-            HttpServletRequest request) {
-        var email = new EmailAddress(body.email());
-        if (body.password() != null) {
-            confirmEmail.request(verifier.verify(caller, body.password(), request), email);
-        } else if (!confirmEmail.correct(
-                caller.id(), email, token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM))) {
-            throw ProblemException.invalid("password", "must not be null");
-        }
-    }
-
-    /// Sends the link again that confirms the member's address.
-    @Operation(summary = "Send the confirmation link again")
-    @PostMapping("/me/confirmations")
-    @ResponseStatus(HttpStatus.ACCEPTED)
-    void sendLinkAgain(Caller caller) {
-        if (!confirmEmail.requestAgain(caller.id())) {
-            throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
-        }
-    }
-
-    @Operation(summary = "Confirm an e-mail address with the token of its link")
-    @SecurityRequirements
-    @PostMapping("/confirmations")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void confirmEmail(@Valid @RequestBody Confirmation body) {
-        confirmEmail.confirm(body.token());
-    }
-
     @Operation(summary = "Delete the member's account")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(Caller caller, @Valid @RequestBody Leave body, HttpServletRequest request) {
         leave.handle(verifier.verify(caller, body.password(), request));
     }
-
-    record ChangeEmail(
-            @NotNull @MailAddress String email,
-            @Nullable @PasswordLength(min = 1) Secret password) {}
-
-    record Lookup(
-            @Nullable @Size(max = 1_000) List<@NotNull String> emails,
-            @Nullable @Size(max = 1_000) List<@NotNull UUID> ids) {}
-
-    record MemberSearch(@NotBlank @Size(max = 200) String q) {}
-
-    record Confirmation(@NotNull Secret token) {}
 
     record Leave(@NotNull @PasswordLength(min = 1) Secret password) {}
 

@@ -1,5 +1,8 @@
-package com.winemall.user.member;
+package com.winemall.user.email;
 
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.Members;
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.signUpOf;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.user.email;
 
 import static com.winemall.starter.jdbc.Rows.utc;
 
@@ -112,7 +112,7 @@ public class EmailTokens implements KeepsRows {
     }
 
     /// Invalidates all links of a member whose address or password has changed.
-    void deleteAll(CustomerId customerId) {
+    public void deleteAll(CustomerId customerId) {
         jdbc.sql("delete from email_token where customer_id = :customer")
                 .param("customer", customerId.value())
                 .update();

@@ -1,12 +1,22 @@
-package com.winemall.user.member;
+package com.winemall.user.email;
 
+import com.winemall.user.member.VerifiedPassword;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.FormerMailboxes;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.member.EmailClaims;
+import com.winemall.user.member.Members;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.UserEvent.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.EmailTokens.AskedBy;
-import com.winemall.user.member.EmailTokens.Purpose;
+import com.winemall.user.email.EmailTokens.AskedBy;
+import com.winemall.user.email.EmailTokens.Purpose;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// is confirmed.
 @Component
 @Transactional
-class ConfirmEmailHandler {
+public class ConfirmEmailHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ConfirmEmailHandler.class);
     private static final Duration FRESH_FOR = Duration.ofMinutes(10);
@@ -101,7 +111,7 @@ class ConfirmEmailHandler {
     }
 
     /// @return false if no link was sent, because the limit of links is reached
-    boolean request(Member member, EmailAddress email) {
+    public boolean request(Member member, EmailAddress email) {
         var request =
                 tokens.create(
                                 member.id(),
@@ -144,7 +154,7 @@ class ConfirmEmailHandler {
     }
 
     /// @param member locked, or new
-    void confirm(Member member, EmailAddress email) {
+    public void confirm(Member member, EmailAddress email) {
         claims.claimForConfirmation(member, email);
         boolean changed = !member.email().equals(email.value());
         if (!member.emailConfirmed() && mailboxes.include(email)) {

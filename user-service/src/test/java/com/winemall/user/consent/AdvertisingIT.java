@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.user.consent;
 
 import static com.winemall.user.Api.anAddress;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.user.account;
 
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.bearer;

@@ -1,5 +1,9 @@
-package com.winemall.user.member;
+package com.winemall.user.audit;
 
+import com.winemall.user.member.MemberChanges;
+import com.winemall.user.grade.OrderBottles;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;

@@ -1,11 +1,11 @@
-package com.winemall.user.member;
+package com.winemall.user.account;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
-import com.winemall.user.member.ProofsOfWork.Settings;
+import com.winemall.user.account.ProofsOfWork.Settings;
 import java.util.Base64;
 import java.util.HashMap;
 import org.altcha.altcha.Altcha;

@@ -1,5 +1,8 @@
-package com.winemall.user.member;
+package com.winemall.user.consent;
 
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.Profile;
+import com.winemall.user.member.Members;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;

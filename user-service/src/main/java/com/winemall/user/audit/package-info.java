@@ -1,0 +1,7 @@
+/// This service's part in the audit of the shop and in its repairs.
+@ApplicationModule(allowedDependencies = {"grade", "member"})
+@NullMarked
+package com.winemall.user.audit;
+
+import org.springframework.modulith.ApplicationModule;
+import org.jspecify.annotations.NullMarked;

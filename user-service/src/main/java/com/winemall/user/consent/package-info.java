@@ -1,0 +1,7 @@
+/// The consent to advertising, and its history.
+@ApplicationModule(allowedDependencies = {"member"})
+@NullMarked
+package com.winemall.user.consent;
+
+import org.springframework.modulith.ApplicationModule;
+import org.jspecify.annotations.NullMarked;

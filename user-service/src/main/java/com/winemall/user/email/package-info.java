@@ -1,0 +1,7 @@
+/// Links in mails, which confirm an address, reset a password or claim an imported account.
+@ApplicationModule(allowedDependencies = {"consent", "member", "password", "secret", "session"})
+@NullMarked
+package com.winemall.user.email;
+
+import org.springframework.modulith.ApplicationModule;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+/// The grade of members, which follows from their paid orders.
+@ApplicationModule(allowedDependencies = {"member"})
+@NullMarked
+package com.winemall.user.grade;
+
+import org.springframework.modulith.ApplicationModule;
+import org.jspecify.annotations.NullMarked;
