@@ -11,13 +11,12 @@ create table member (
     password_hash          text        not null,
     locale                 text        not null,
     grade                  text        not null,
-    role                   text        not null default 'CUSTOMER',
-    administrator          boolean     not null default false,
+    role                   text        not null,
 
     email                  text        not null,
     -- Addresses are compared by this, so that one address is one member however it is written.
     email_key              text        not null generated always as (lower(email collate "C")) stored,
-    email_confirmed        boolean     not null default true,
+    email_confirmed        boolean     not null,
     -- The confirmed address without its tag: one mailbox confirms one account.
     confirmed_mailbox      text,
     -- When an address was first confirmed.
@@ -51,9 +50,10 @@ create table member (
     constraint member_mailbox_once unique (confirmed_mailbox),
     constraint member_email_fits_an_envelope check (char_length(email) between 3 and 254),
     constraint member_name_has_a_length check (char_length(name) between 1 and 100),
-    constraint member_locale_is_known check (locale in ('ko', 'en')),
     constraint member_grade_is_known check (grade in ('STANDARD', 'VIP')),
     constraint member_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ADMIN')),
+    constraint member_confirmation_is_whole check (
+        email_confirmed = (confirmed_mailbox is not null) and email_confirmed = (confirmed_at is not null)),
     constraint member_advertising_decision_is_whole check (
         num_nulls(advertising_agreed, advertising_decided_at, advertising_source, unsubscribe_token) in (0, 4)),
     constraint member_block_is_whole check (num_nulls(blocked_at, blocked_by, block_reason) in (0, 3))
@@ -99,7 +99,7 @@ create table email_token (
     email       text        not null,
     expires_at  timestamptz not null,
     -- The links that staff send have a quota of their own, which no visitor can use up.
-    by_staff    boolean     not null default false,
+    by_staff    boolean     not null,
     constraint email_token_purpose_is_known check (purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT'))
 );
 
@@ -118,7 +118,7 @@ create table mailbox_quota (
 
 -- All decisions, so that the shop can show that it had a consent when it sent a mail.
 create table advertising_decision (
-    id          bigint generated always as identity primary key,
+    id          uuid primary key,
     customer_id uuid        not null references member (id) on delete cascade,
     agreed      boolean     not null,
     decided_at  timestamptz not null,
@@ -131,14 +131,14 @@ create index advertising_decision_customer_id on advertising_decision (customer_
 
 -- Large paid orders, and the fewest bottles that each cancelled or reduced order was known to have, because
 -- that news may arrive before the payment's.
-create table order_units (
+create table order_bottles (
     order_id  uuid primary key,
     member_id uuid references member (id) on delete cascade, -- null unless the order was large and paid
-    units     integer     not null,
-    noted_at  timestamptz default now() -- when the order became known
+    bottles   integer     not null,
+    noted_at  timestamptz not null default now() -- when the order became known
 );
 
-create index order_units_member on order_units (member_id) where member_id is not null;
+create index order_bottles_member on order_bottles (member_id) where member_id is not null;
 
 -- Module group
 

@@ -64,7 +64,7 @@ public final class Api {
     /// Counts the member's address as confirmed, without waiting for its link.
     public Account confirmed(Account member) {
         jdbc.sql(
-                        "update member set email_confirmed = true, confirmed_mailbox = email_key where id = ?::uuid")
+                        "update member set email_confirmed = true, confirmed_at = created_at, confirmed_mailbox = email_key where id = ?::uuid")
                 .param(member.id())
                 .update();
         return member;

@@ -1,12 +1,12 @@
 package com.winemall.user;
 
-import org.springframework.modulith.core.ApplicationModules;
-import org.junit.jupiter.api.Test;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.winemall.test.ArchitectureRules;
+import org.junit.jupiter.api.Test;
+import org.springframework.modulith.core.ApplicationModules;
 
 @AnalyzeClasses(packages = "com.winemall.user", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {

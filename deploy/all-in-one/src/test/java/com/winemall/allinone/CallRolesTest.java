@@ -1,6 +1,5 @@
 package com.winemall.allinone;
 
-import org.springframework.web.service.annotation.HttpExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
@@ -46,6 +45,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.service.annotation.HttpExchange;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Asks the access rules of each service about each of its calls, for each role. No service is

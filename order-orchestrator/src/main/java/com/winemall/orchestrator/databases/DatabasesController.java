@@ -1,9 +1,9 @@
 package com.winemall.orchestrator.databases;
 
 import com.winemall.orchestrator.services.ServiceAddresses;
+import com.winemall.starter.calls.Instances;
 import com.winemall.starter.database.DatabaseState;
 import com.winemall.starter.database.RewindResolution;
-import com.winemall.starter.calls.Instances;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;

@@ -8,12 +8,10 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.RetryLater;
 import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
 import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.email.ConfirmEmailHandler;
-import com.winemall.user.email.EmailTokens.Purpose;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.EmailAddress;
@@ -37,12 +35,10 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -52,8 +48,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.security.core.annotation.AuthenticationPrincipal;
-import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PatchMapping;
@@ -61,7 +55,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -221,22 +214,13 @@ class MemberController {
         /// Identifies a repeated request. The fingerprint is stored for days, so it must not reveal
         /// the password.
         Map<String, String> fingerprint(Passwords passwords) {
-            var passwordHash = passwords.fingerprint(password);
-            var fields =
-                    new TreeMap<>(
-                            Map.of(
-                                    "email",
-                                    email,
-                                    "password",
-                                    passwordHash,
-                                    "name",
-                                    name,
-                                    "locale",
-                                    language().code()));
-            if (Boolean.TRUE.equals(advertising)) {
-                fields.put("advertising", "true");
-            }
-            return fields;
+            return new TreeMap<>(
+                    Map.of(
+                            "email", email,
+                            "password", passwords.fingerprint(password),
+                            "name", name,
+                            "locale", language().code(),
+                            "advertising", String.valueOf(Boolean.TRUE.equals(advertising))));
         }
     }
 }

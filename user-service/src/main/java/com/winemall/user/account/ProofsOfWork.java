@@ -1,12 +1,12 @@
 package com.winemall.user.account;
 
-import com.winemall.user.member.EmailAddress;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.member.EmailAddress;
 import com.winemall.user.secret.ServiceSecret;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

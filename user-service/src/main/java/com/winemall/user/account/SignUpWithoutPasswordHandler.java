@@ -1,17 +1,17 @@
 package com.winemall.user.account;
 
-import com.winemall.user.consent.AdvertisingConsents;
-import com.winemall.user.member.NewMember;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.RegisterMembersHandler;
-import com.winemall.user.email.ConfirmEmailHandler;
-import com.winemall.user.member.AdvertisingChoice;
-import com.winemall.user.email.ClaimAccountHandler;
-import com.winemall.user.member.Members;
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
+import com.winemall.user.consent.AdvertisingConsents;
+import com.winemall.user.email.ClaimAccountHandler;
+import com.winemall.user.email.ConfirmEmailHandler;
+import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
+import com.winemall.user.member.NewMember;
+import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.password.Passwords;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;

@@ -1,7 +1,8 @@
 /// What members do with their own account: sign-up, profile and leaving.
-@ApplicationModule(allowedDependencies = {"consent", "email", "member", "password", "secret", "session"})
+@ApplicationModule(
+        allowedDependencies = {"consent", "email", "member", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.account;
 
-import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,13 +1,13 @@
 package com.winemall.user.audit;
 
-import com.winemall.user.member.LeaveHandler;
-import com.winemall.user.grade.PaidOrderListener;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.starter.audit.AuditChanges;
 import com.winemall.starter.audit.AuditFacts;
 import com.winemall.starter.audit.CopyRepair;
 import com.winemall.tokens.Grade;
+import com.winemall.user.grade.PaidOrderListener;
+import com.winemall.user.member.LeaveHandler;
 import java.util.UUID;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,14 +39,14 @@ class MemberAudit {
                            'ACCOUNT',
                            'PROFILE ' || left(encode(sha256(convert_to(concat_ws(
                                ' ', email, name, lower(locale), group_ids,
-                               not email_confirmed and unclaimed is not true,
+                               not email_confirmed and not unclaimed,
                                coalesce(advertising_agreed
                                         and (email_confirmed
                                              or advertising_source not in ('SIGN_UP', 'ACCOUNT')),
                                         false)), 'UTF8')), 'hex'), 16),
                            case when grade = 'VIP'
-                                 and (select min(coalesce(noted_at, '-infinity'))
-                                      from order_units where member_id = member.id)
+                                 and (select min(noted_at)
+                                      from order_bottles where member_id = member.id)
                                      > now() - interval '30 days'
                                 then 'BECAME_VIP' end], null) as items
                 from member left join member_change using (id)
@@ -82,9 +82,9 @@ class MemberAudit {
                 "graded-orders",
                 """
                 select order_id as id, array['%s' || member_id] as items
-                from order_units
+                from order_bottles
                 where order_id > :after and (:all or order_id = any(:ids::uuid[]))
-                  and member_id is not null and units >= %d
+                  and member_id is not null and bottles >= %d
                 order by order_id
                 limit :limit
                 """

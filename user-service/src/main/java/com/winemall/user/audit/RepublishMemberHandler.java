@@ -1,13 +1,13 @@
 package com.winemall.user.audit;
 
-import com.winemall.user.member.MemberChanges;
-import com.winemall.user.grade.OrderBottles;
-import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.tokens.Grade;
+import com.winemall.user.grade.OrderBottles;
+import com.winemall.user.member.MemberChanges;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;

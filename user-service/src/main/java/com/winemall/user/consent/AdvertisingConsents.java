@@ -1,21 +1,16 @@
 package com.winemall.user.consent;
 
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.FreshIds;
+import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.Members;
-import static com.winemall.starter.jdbc.SqlArrays.booleans;
-import static com.winemall.starter.jdbc.SqlArrays.texts;
-import static java.util.Objects.requireNonNull;
-
-import com.winemall.contracts.CustomerId;
-import com.winemall.user.member.AdvertisingChoice.Source;
 import java.time.Clock;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -30,13 +25,20 @@ public class AdvertisingConsents {
 
     private final Members members;
     private final MemberEvents events;
-    private final JdbcClient jdbc;
+    private final ConsentEntries entries;
+    private final FreshIds ids;
     private final Clock clock;
 
-    AdvertisingConsents(Members members, MemberEvents events, JdbcClient jdbc, Clock clock) {
+    AdvertisingConsents(
+            Members members,
+            MemberEvents events,
+            ConsentEntries entries,
+            FreshIds ids,
+            Clock clock) {
         this.members = members;
         this.events = events;
-        this.jdbc = jdbc;
+        this.entries = entries;
+        this.ids = ids;
         this.clock = clock;
     }
 
@@ -63,31 +65,14 @@ public class AdvertisingConsents {
 
     /// Adds the latest decisions of these stored members to the history.
     public void record(List<Member> decided) {
-        var choices = decided.stream().map(member -> requireNonNull(member.advertising())).toList();
-        jdbc.sql(
-                        """
-                        insert into advertising_decision (customer_id, agreed, decided_at, source)
-                        select customer_id, agreed, decided_at, source
-                        from unnest(:ids::uuid[], :agreed::boolean[], :times::timestamptz[],
-                                    :sources::text[])
-                             as decided (customer_id, agreed, decided_at, source)
-                        """)
-                .param("ids", texts(decided, Member::id))
-                .param("agreed", booleans(choices, AdvertisingChoice::agreed))
-                .param("times", texts(choices, AdvertisingChoice::decidedAt))
-                .param("sources", texts(choices, AdvertisingChoice::source))
-                .update();
+        entries.saveAllAndFlush(
+                decided.stream().map(member -> new ConsentEntry(ids.next(), member)).toList());
     }
 
     /// Returns a member's decisions, the latest first.
     public List<AdvertisingChoice> history(CustomerId id) {
-        return jdbc.sql(
-                        """
-                        select agreed, decided_at, source from advertising_decision
-                        where customer_id = :id order by id desc
-                        """)
-                .param("id", id.value())
-                .query(new SimplePropertyRowMapper<>(AdvertisingChoice.class))
-                .list();
+        return entries.findByCustomerIdOrderByIdDesc(id.value()).stream()
+                .map(ConsentEntry::choice)
+                .toList();
     }
 }

@@ -1,12 +1,12 @@
 package com.winemall.user.consent;
 
-import com.winemall.user.member.AccountDeleted;
-import com.winemall.user.member.Profile;
-import com.winemall.user.member.Members;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.member.Members;
+import com.winemall.user.member.Profile;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;

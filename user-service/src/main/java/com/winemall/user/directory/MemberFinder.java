@@ -1,9 +1,9 @@
 package com.winemall.user.directory;
 
-import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
+import com.winemall.user.member.Member;
+import com.winemall.user.member.Members;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;

@@ -1,18 +1,18 @@
 package com.winemall.user.email;
 
-import com.winemall.user.consent.AdvertisingConsents;
-import com.winemall.user.member.AccountDeleted;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.user.UserEvent.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.email.EmailTokens.AskedBy;
 import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

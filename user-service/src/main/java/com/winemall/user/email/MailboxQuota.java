@@ -1,10 +1,10 @@
 package com.winemall.user.email;
 
-import com.winemall.user.member.EmailAddress;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
+import com.winemall.user.member.EmailAddress;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import java.time.Clock;

@@ -1,17 +1,17 @@
 package com.winemall.user.email;
 
-import com.winemall.user.member.AccountDeleted;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.MailAddress;
-import com.winemall.user.member.Members;
 import com.winemall.contracts.user.UserEvent.PasswordResetRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokens.AskedBy;
 import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.MailAddress;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;

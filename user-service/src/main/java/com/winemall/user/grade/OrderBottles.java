@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `order_units`, whose column `units` counts bottles. The bottles of an order can only
-/// fall, so messages may arrive in any order and more than once.
+/// The table `order_bottles`. The bottles of an order can only fall, so messages may arrive in any
+/// order and more than once.
 @Repository
 public class OrderBottles {
 
@@ -33,15 +33,15 @@ public class OrderBottles {
         return jdbc.sql(
                         """
                         with stored as (
-                            insert into order_units (order_id, member_id, units)
-                            select order_id, member.id, units
-                            from unnest(:orders::uuid[], :members::uuid[], :units::integer[])
-                                as news (order_id, member_id, units)
+                            insert into order_bottles (order_id, member_id, bottles)
+                            select order_id, member.id, bottles
+                            from unnest(:orders::uuid[], :members::uuid[], :bottles::integer[])
+                                as news (order_id, member_id, bottles)
                             left join member on member.id = news.member_id
                             order by order_id
                             on conflict (order_id) do update
-                            set member_id = coalesce(excluded.member_id, order_units.member_id),
-                                units = least(excluded.units, order_units.units)
+                            set member_id = coalesce(excluded.member_id, order_bottles.member_id),
+                                bottles = least(excluded.bottles, order_bottles.bottles)
                             returning member_id)
                         select distinct member_id
                         from stored
@@ -50,7 +50,7 @@ public class OrderBottles {
                         """)
                 .param("orders", texts(orders, Row::orderId))
                 .param("members", texts(orders, Row::paidBy))
-                .param("units", texts(orders, it -> it.bottles().count()))
+                .param("bottles", texts(orders, it -> it.bottles().count()))
                 .query((row, _) -> row.getObject("member_id", UUID.class))
                 .list();
     }
@@ -59,9 +59,9 @@ public class OrderBottles {
     ///
     /// @return the member whose paid order it is
     Optional<UUID> replace(Row order) {
-        jdbc.sql("update order_units set units = :units where order_id = :order")
+        jdbc.sql("update order_bottles set bottles = :bottles where order_id = :order")
                 .param("order", order.orderId().value())
-                .param("units", order.bottles().count())
+                .param("bottles", order.bottles().count())
                 .update();
         return lower(List.of(order)).stream().findAny();
     }
@@ -71,13 +71,13 @@ public class OrderBottles {
         return jdbc.sql(
                         """
                         select order_id
-                        from order_units
-                        where member_id = :member and units >= :units
+                        from order_bottles
+                        where member_id = :member and bottles >= :bottles
                         order by order_id
                         limit 1
                         """)
                 .param("member", member)
-                .param("units", bottles)
+                .param("bottles", bottles)
                 .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
                 .optional();
     }

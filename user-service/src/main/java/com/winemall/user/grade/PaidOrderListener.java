@@ -1,8 +1,5 @@
 package com.winemall.user.grade;
 
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
@@ -19,6 +16,9 @@ import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.OrderBottles.Row;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.Members;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package com.winemall.user.group;
 
-import static com.winemall.starter.jdbc.SqlArrays.texts;
-
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.web.ProblemException;
@@ -35,12 +33,19 @@ public class CustomerGroups {
 
     private static final int MEMBERS_PER_QUERY = 1_000;
 
+    private final GroupDefinitions definitions;
     private final Members members;
     private final MemberEvents events;
     private final JdbcClient jdbc;
     private final FreshIds ids;
 
-    CustomerGroups(Members members, MemberEvents events, JdbcClient jdbc, FreshIds ids) {
+    CustomerGroups(
+            GroupDefinitions definitions,
+            Members members,
+            MemberEvents events,
+            JdbcClient jdbc,
+            FreshIds ids) {
+        this.definitions = definitions;
         this.members = members;
         this.events = events;
         this.jdbc = jdbc;
@@ -74,18 +79,20 @@ public class CustomerGroups {
 
     /// Returns the names of these groups, in alphabetical order.
     public List<String> names(List<CustomerGroupId> groups) {
-        return jdbc.sql(
-                        "select name from customer_group where id = any(:ids::uuid[]) order by lower(name)")
-                .param("ids", texts(groups, id -> id))
-                .query((row, _) -> row.getString("name"))
-                .list();
+        return definitions
+                .findAllById(groups.stream().map(CustomerGroupId::value).toList())
+                .stream()
+                .map(GroupDefinition::name)
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList();
     }
 
     public boolean exists(CustomerGroupId group) {
-        return !names(List.of(group)).isEmpty();
+        return definitions.findOneById(group.value()).isPresent();
     }
 
-    /// Finds a group by its name, in upper or lower case.
+    /// Finds a group by its name, in upper or lower case. This is SQL, because it has to compare
+    /// names exactly as the unique index does.
     public Optional<CustomerGroupId> named(String name) {
         return jdbc.sql("select id from customer_group where lower(name) = lower(:name)")
                 .param("name", name)
@@ -96,22 +103,22 @@ public class CustomerGroups {
     /// The caller must hold the [#lock], and have seen that the name is free.
     public CustomerGroupId create(String name) {
         var id = ids.next();
-        jdbc.sql("insert into customer_group (id, name) values (?, ?)").params(id, name).update();
+        definitions.saveAndFlush(new GroupDefinition(id, name));
         return new CustomerGroupId(id);
     }
 
     /// The caller must hold the [#lock], and have seen that the name is free.
     void rename(CustomerGroupId group, String name) {
-        jdbc.sql("update customer_group set name = ? where id = ?")
-                .params(name, group.value())
-                .update();
+        var definition = definitions.findOneById(group.value()).orElseThrow();
+        definition.rename(name);
+        definitions.saveAndFlush(definition);
     }
 
     /// Deletes a group. Its members keep their accounts. The caller must hold the [#lock].
     void delete(CustomerGroupId group) {
         var inGroup = membersOf(group).stream().map(GroupMember::id).collect(Collectors.toSet());
         changeMembers(group, Set.of(), inGroup);
-        jdbc.sql("delete from customer_group where id = ?").param(group.value()).update();
+        definitions.findOneById(group.value()).ifPresent(definitions::delete);
     }
 
     /// Ignores ids that no member has. The caller must hold the [#lock].

@@ -1,7 +1,17 @@
 /// Login, refresh and logout over HTTP.
-@ApplicationModule(allowedDependencies = {"account", "member", "oidc", "password", "secondfactor", "secret", "session", "token"})
+@ApplicationModule(
+        allowedDependencies = {
+            "account",
+            "member",
+            "oidc",
+            "password",
+            "secondfactor",
+            "secret",
+            "session",
+            "token"
+        })
 @NullMarked
 package com.winemall.user.login;
 
-import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

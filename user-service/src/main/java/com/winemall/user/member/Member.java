@@ -59,10 +59,6 @@ public final class Member extends EntityWithAssignedId<UUID> {
     @Enumerated(EnumType.STRING)
     private Role role;
 
-    /// The previous version reads this column instead of the role.
-    @SuppressWarnings("UnusedVariable")
-    private boolean administrator;
-
     private boolean emailConfirmed;
 
     /// The address without its tag, once confirmed. It is unique, so that one mailbox confirms only
@@ -117,9 +113,9 @@ public final class Member extends EntityWithAssignedId<UUID> {
         this.locale = wanted.locale();
         this.grade = Grade.STANDARD;
         this.role = wanted.role();
-        this.administrator = wanted.role() == Role.ADMIN;
         this.emailConfirmed = wanted.verified();
         this.confirmedMailbox = wanted.verified() ? wanted.email().mailbox() : null;
+        this.confirmedAt = wanted.verified() ? createdAt : null;
         this.adult = wanted.verified();
         this.version = FIRST_VERSION;
     }
@@ -167,10 +163,10 @@ public final class Member extends EntityWithAssignedId<UUID> {
     }
 
     /// Returns when an address was first confirmed, or null if none is. The sign-up time is used
-    /// for members who needed no confirmation, or who confirmed before this time was stored. An
-    /// imported account counts from its import, because the merchant knew the customer by then.
+    /// for members who needed no confirmation. An imported account counts from its import, because
+    /// the merchant knew the customer by then.
     public @Nullable Instant confirmedAt() {
-        return emailConfirmed ? Objects.requireNonNullElse(confirmedAt, createdAt) : null;
+        return confirmedAt;
     }
 
     public boolean adult() {
@@ -215,10 +211,9 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return importedAt;
     }
 
-    /// Whether the account was imported, and its owner has not claimed it. An instance of the
-    /// version before may have set a password without clearing the mark.
+    /// Whether the account was imported, and its owner has not claimed it.
     public boolean isUnclaimed() {
-        return unclaimed && !hasPassword();
+        return unclaimed;
     }
 
     /// Returns the latest decision about advertising, or null if there has been none.
@@ -365,7 +360,6 @@ public final class Member extends EntityWithAssignedId<UUID> {
     /// The change takes effect with the next access token.
     public void changeRole(Role newRole) {
         role = newRole;
-        administrator = newRole == Role.ADMIN;
     }
 
     public void changePassword(String newHash) {

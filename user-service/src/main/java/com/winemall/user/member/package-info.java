@@ -4,5 +4,5 @@
 @NullMarked
 package com.winemall.user.member;
 
-import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -3,5 +3,5 @@
 @NullMarked
 package com.winemall.user.oidc;
 
-import org.springframework.modulith.ApplicationModule;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

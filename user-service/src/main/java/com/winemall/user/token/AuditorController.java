@@ -1,21 +1,17 @@
 package com.winemall.user.token;
 
-import com.winemall.starter.calls.api.AuditorApi;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.calls.api.AuditorApi;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import jakarta.validation.Valid;
-import jakarta.validation.constraints.NotNull;
 import java.security.MessageDigest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.env.Environment;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Issues tokens for the scheduled audit in exchange for a shared secret. The gateway has no route
@@ -43,7 +39,7 @@ class AuditorController implements AuditorApi {
     }
 
     @Override
-    public Token token( Credentials body) {
+    public Token token(Credentials body) {
         if (secretHash == null
                 || !MessageDigest.isEqual(secretHash, Sha256.of(body.secret().value()))) {
             throw new ProblemException(

@@ -1,8 +1,5 @@
 package com.winemall.user.email;
 
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.Members;
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.signUpOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +16,9 @@ import com.winemall.tokens.AccountPeriod;
 import com.winemall.user.Api;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.Members;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;

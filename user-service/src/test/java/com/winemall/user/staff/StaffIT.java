@@ -47,7 +47,7 @@ class StaffIT {
         jdbc.sql(
                         """
                         update member
-                        set role = 'CUSTOMER', administrator = false
+                        set role = 'CUSTOMER'
                         where role <> 'CUSTOMER' and email <> 'admin@winemall.local'
                         """)
                 .update();

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.settings.InvalidSetting;
+import com.winemall.starter.calls.api.AuditorApi.Credentials;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.token.AuditorController.AuditorSettings;
-import com.winemall.user.token.AuditorController.Credentials;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.Date;

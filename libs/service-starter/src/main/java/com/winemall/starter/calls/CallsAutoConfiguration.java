@@ -1,12 +1,13 @@
 package com.winemall.starter.calls;
 
 import com.winemall.settings.ServiceKeys;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.web.client.RestClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.web.client.RestClient;
+
 /// Provides [ServiceClients] to the services that call others.
 @AutoConfiguration
 @EnableConfigurationProperties(CallsAutoConfiguration.Addresses.class)

@@ -1,13 +1,14 @@
 package com.winemall.starter.calls;
 
-import java.util.function.Function;
-import org.springframework.http.ResponseEntity;
-import org.springframework.http.HttpHeaders;
-import org.springframework.web.client.RestClientException;
 import java.net.URI;
+import java.util.function.Function;
 import org.springframework.core.ParameterizedTypeReference;
-import org.springframework.web.service.invoker.HttpRequestValues;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.client.RestClientException;
 import org.springframework.web.service.invoker.HttpExchangeAdapter;
+import org.springframework.web.service.invoker.HttpRequestValues;
+
 /// Sends each request of a client to the first instance of a service that takes it.
 ///
 /// @param adapterAt returns the adapter that calls one instance
@@ -33,7 +34,8 @@ record FailoverAdapter(Instances instances, Function<URI, HttpExchangeAdapter> a
     public <T> T exchangeForBody(HttpRequestValues request, ParameterizedTypeReference<T> type) {
         var body = exchangeForEntity(request, type).getBody();
         if (body == null) {
-            throw new RestClientException("the answer to " + request.getUriTemplate() + " is empty");
+            throw new RestClientException(
+                    "the answer to " + request.getUriTemplate() + " is empty");
         }
         return body;
     }

@@ -1,9 +1,10 @@
 package com.winemall.starter.calls;
 
-import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.ElementType;
-import java.lang.annotation.Target;
 import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
 /// How long the client of an interface waits for an answer. An interface without this annotation
 /// gets [#DEFAULT_SECONDS].
 @Target(ElementType.TYPE)

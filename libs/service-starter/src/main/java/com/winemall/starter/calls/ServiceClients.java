@@ -1,28 +1,29 @@
 package com.winemall.starter.calls;
 
-import org.springframework.web.bind.annotation.RequestBody;
 import com.winemall.settings.ServiceKeys;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
-import org.springframework.core.MethodParameter;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
-import org.springframework.web.client.RestClient;
-import java.time.Duration;
-import java.util.Collection;
 import java.net.URI;
 import java.net.http.HttpClient;
-import org.springframework.format.support.DefaultFormattingConversionService;
-import org.springframework.core.convert.ConversionService;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.format.support.DefaultFormattingConversionService;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientAdapter;
+import org.springframework.web.service.invoker.HttpExchangeAdapter;
 import org.springframework.web.service.invoker.HttpRequestValues;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
-import org.springframework.web.service.invoker.HttpExchangeAdapter;
+
 /// Makes the clients of all calls between services, from the `@HttpExchange` interfaces that the
 /// controllers implement. A client is cheap, so make it where you call.
 ///
@@ -98,7 +99,9 @@ public final class ServiceClients {
     /// A controller binds a record that is not the body from the query parameters. Spring's clients
     /// lack the counterpart.
     private static boolean addRecordAsQuery(
-            @Nullable Object argument, MethodParameter parameter, HttpRequestValues.Builder request) {
+            @Nullable Object argument,
+            MethodParameter parameter,
+            HttpRequestValues.Builder request) {
         if (!(argument instanceof Record) || isBody(parameter)) {
             return false;
         }

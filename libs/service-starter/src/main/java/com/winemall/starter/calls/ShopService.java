@@ -2,7 +2,9 @@ package com.winemall.starter.calls;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /// The services that can be called. The gateway is not among them.
+
 public enum ShopService {
     USERS("user-service"),
     PRODUCTS("product-service"),

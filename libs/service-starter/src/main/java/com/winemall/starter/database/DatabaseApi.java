@@ -1,12 +1,14 @@
 package com.winemall.starter.database;
 
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestBody;
 import jakarta.validation.Valid;
 import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
+
 /// Each service's part of `/api/databases`.
+
 public interface DatabaseApi {
 
     @GetExchange("/database")

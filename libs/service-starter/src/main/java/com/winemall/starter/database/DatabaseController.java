@@ -4,13 +4,8 @@ import com.winemall.starter.rewind.Rewinds;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import jakarta.validation.Valid;
 import java.util.UUID;
 import org.springframework.core.env.Environment;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 /// This service's part of `/api/databases`, on its own port: the gateway has no route to it.
@@ -27,13 +22,14 @@ class DatabaseController implements DatabaseApi {
         this.service = environment.getRequiredProperty("spring.application.name");
     }
 
-    @Override public
-    DatabaseState state() {
+    @Override
+    public DatabaseState state() {
         return new DatabaseState(service, rewinds.open().orElse(null), clocks.differing());
     }
 
-    @Override public DatabaseState resolve(UUID id, RewindResolution body) {
- if (!rewinds.resolve(id, Caller.current().nameAndId(), body.reason())) {
+    @Override
+    public DatabaseState resolve(UUID id, RewindResolution body) {
+        if (!rewinds.resolve(id, Caller.current().nameAndId(), body.reason())) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "There is no rewind " + id);
         }
         return state();

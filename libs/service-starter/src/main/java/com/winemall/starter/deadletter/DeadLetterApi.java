@@ -1,17 +1,19 @@
 package com.winemall.starter.deadletter;
 
-import org.springframework.web.bind.annotation.RequestParam;
-import org.jspecify.annotations.Nullable;
+import com.winemall.starter.deadletter.DeadLetter.Status;
 import com.winemall.starter.web.PageOf;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestBody;
+import com.winemall.starter.web.Paging;
 import jakarta.validation.Valid;
 import java.util.UUID;
-import com.winemall.starter.web.Paging;
-import com.winemall.starter.deadletter.DeadLetter.Status;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
+
 /// Each service's part of `/api/dead-letters`.
+
 public interface DeadLetterApi {
 
     /// Lists the newest letters first.

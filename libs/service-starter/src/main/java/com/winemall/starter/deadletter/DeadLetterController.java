@@ -9,16 +9,9 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
-import jakarta.validation.Valid;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The dead letters of this service, for administrators.
@@ -39,18 +32,22 @@ class DeadLetterController implements DeadLetterApi {
         this.service = environment.getRequiredProperty("spring.application.name");
     }
 
-    @Override public PageOf<DeadLetterView> search(@Nullable String topic, @Nullable Status status, @Nullable String q, Paging paging) {
-var search = new Search(topic, status, q);
+    @Override
+    public PageOf<DeadLetterView> search(
+            @Nullable String topic, @Nullable Status status, @Nullable String q, Paging paging) {
+        var search = new Search(topic, status, q);
         var letters = table.search(search, paging.offset(), paging.size());
         return PageOf.of(letters, paging, () -> table.count(search)).map(this::view);
     }
 
-    @Override public DeadLetterView redrive(UUID id) {
-return answer(handler.redrive(id, Caller.current().nameAndId()), id);
+    @Override
+    public DeadLetterView redrive(UUID id) {
+        return answer(handler.redrive(id, Caller.current().nameAndId()), id);
     }
 
-    @Override public DeadLetterView discard(UUID id, Discard body) {
-return answer(handler.discard(id, Caller.current().nameAndId(), body.reason()), id);
+    @Override
+    public DeadLetterView discard(UUID id, Discard body) {
+        return answer(handler.discard(id, Caller.current().nameAndId(), body.reason()), id);
     }
 
     private DeadLetterView answer(Outcome outcome, UUID id) {

@@ -1,7 +1,5 @@
 package com.winemall.starter.web;
 
-import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
-import org.springframework.security.core.context.SecurityContextHolder;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.AccountPeriod;
@@ -16,7 +14,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 
 /// The authenticated caller, from the access token. A parameter of controller methods.
 ///
@@ -73,8 +73,8 @@ public record Caller(
         }
     }
 
-    /// Returns the caller of the request that this thread handles. A controller uses this instead of
-    /// a parameter if it shares its interface with a client.
+    /// Returns the caller of the request that this thread handles. A controller uses this instead
+    /// of a parameter if it shares its interface with a client.
     ///
     /// @throws ProblemException `UNAUTHENTICATED`
     public static Caller current() {

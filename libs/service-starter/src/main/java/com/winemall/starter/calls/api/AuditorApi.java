@@ -1,11 +1,13 @@
 package com.winemall.starter.calls.api;
 
-import jakarta.validation.constraints.NotNull;
 import com.winemall.starter.secret.Secret;
-import org.springframework.web.bind.annotation.RequestBody;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
+
 /// user-service issues tokens for the scheduled audit in exchange for a shared secret.
+
 public interface AuditorApi {
 
     @PostExchange("/auditor/token")

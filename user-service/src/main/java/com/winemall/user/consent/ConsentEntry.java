@@ -1,0 +1,52 @@
+package com.winemall.user.consent;
+
+import com.winemall.starter.jpa.EntityWithAssignedId;
+import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.Member;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+
+/// One decision in the history of a member's consent. The ids are in the order of time.
+@Entity
+@Table(name = "advertising_decision")
+public final class ConsentEntry extends EntityWithAssignedId<UUID> {
+
+    @Id private UUID id;
+
+    @SuppressWarnings("UnusedVariable") // Only queries read it.
+    private UUID customerId;
+
+    private boolean agreed;
+    private Instant decidedAt;
+
+    @Enumerated(EnumType.STRING)
+    private AdvertisingChoice.Source source;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
+    private ConsentEntry() {}
+
+    /// @param member has just decided
+    ConsentEntry(UUID id, Member member) {
+        var choice = Objects.requireNonNull(member.advertising());
+        this.id = id;
+        this.customerId = member.getId();
+        this.agreed = choice.agreed();
+        this.decidedAt = choice.decidedAt();
+        this.source = choice.source();
+    }
+
+    @Override
+    public UUID getId() {
+        return id;
+    }
+
+    AdvertisingChoice choice() {
+        return new AdvertisingChoice(agreed, decidedAt, source);
+    }
+}
