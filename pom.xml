@@ -68,6 +68,7 @@
     <stripe.version>33.3.0</stripe.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <altcha.version>1.3.0</altcha.version>
+    <jsoup.version>1.23.1</jsoup.version>
     <zxing.version>3.5.4</zxing.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
 

@@ -25,6 +25,11 @@
       <artifactId>angus-mail</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.jsoup</groupId>
+      <artifactId>jsoup</artifactId>
+      <version>${jsoup.version}</version>
+    </dependency>
+    <dependency>
       <!-- Has Spring's mail sender. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-context-support</artifactId>

@@ -304,7 +304,7 @@ class NotificationServiceIT {
     @Test
     void a_customer_who_does_not_collect_an_order_gets_a_reminder_and_the_reason() {
         USERS.send(registered("Jane", "en"));
-        var text = new LocalizedText("서울", "Seoul");
+        var text = LocalizedText.of("Seoul", "서울");
         var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
         ORDERS.send(
                 new OrderReady(
@@ -325,7 +325,7 @@ class NotificationServiceIT {
     void an_order_that_is_made_ready_again_gets_its_new_code_and_one_reminder(
             @Autowired JdbcClient database) {
         USERS.send(registered("Jane", "en"));
-        var text = new LocalizedText("서울", "Seoul");
+        var text = LocalizedText.of("Seoul", "서울");
         var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
         ORDERS.send(
                 new OrderReady(
@@ -375,7 +375,7 @@ class NotificationServiceIT {
     @Test
     void more_time_to_collect_is_a_mail_and_moves_the_deadline_in_later_mails() {
         USERS.send(registered("Jane", "en"));
-        var text = new LocalizedText("서울", "Seoul");
+        var text = LocalizedText.of("Seoul", "서울");
         var collectBy = Instant.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
         var later = Instant.parse("2036-03-05T05:05:00Z");
         ORDERS.send(

@@ -74,6 +74,6 @@ class Contents {
     private static NoticeMail.Announcement content(
             Draft draft, List<NoticeMail.ShownWine> wines, @Nullable AnnouncedSale sale) {
         return new NoticeMail.Announcement(
-                draft.subject().text(), draft.message().text(), wines, sale, false);
+                draft.subjectText(), draft.messageText(), wines, sale, false);
     }
 }

@@ -1,6 +1,5 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.AnnouncedSales.Followed;
 import com.winemall.notification.announcement.AnnouncedSales.Told;
@@ -11,6 +10,7 @@ import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
+import com.winemall.settings.Messages;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.util.List;
@@ -33,19 +33,7 @@ public class CorrectionTimer {
 
     private static final Logger log = LoggerFactory.getLogger(CorrectionTimer.class);
 
-    // These texts take the place of the merchant's subject and message.
-    private static final LocalizedText MOVED_SUBJECT =
-            new LocalizedText("판매 일정이 바뀌었습니다: %s", "New time: %s");
-    private static final LocalizedText MOVED =
-            new LocalizedText(
-                    "앞서 안내해 드린 판매 일정이 아래와 같이 바뀌었습니다.",
-                    "The times of this sale have changed since our last email.");
-    private static final LocalizedText CALLED_OFF_SUBJECT =
-            new LocalizedText("판매가 취소되었습니다: %s", "The sale has been called off: %s");
-    private static final LocalizedText CALLED_OFF =
-            new LocalizedText(
-                    "죄송합니다. 앞서 안내해 드린 %s 판매를 예정대로 진행하지 못하게 되었습니다.",
-                    "We are sorry, but the sale of %s will not go ahead as we announced it.");
+    private static final Messages TEXTS = Messages.named("corrections");
 
     private final AnnouncedSales announced;
     private final Lookups lookups;
@@ -90,8 +78,8 @@ public class CorrectionTimer {
         return lookups.wine(sale.productId())
                 .map(wine ->
                         new NoticeMail.Announcement(
-                                naming(wine.title(), MOVED_SUBJECT),
-                                MOVED,
+                                TEXTS.inAllLanguages("moved.subject", wine.title()),
+                                TEXTS.inAllLanguages("moved.message"),
                                 List.of(sale.shown(wine)),
                                 Contents.announced(sale),
                                 false));
@@ -121,8 +109,8 @@ public class CorrectionTimer {
             var wine = last.content().wines().getFirst().title();
             var calledOff =
                     new NoticeMail.Announcement(
-                            naming(wine, CALLED_OFF_SUBJECT),
-                            naming(wine, CALLED_OFF),
+                            TEXTS.inAllLanguages("called-off.subject", wine),
+                            TEXTS.inAllLanguages("called-off.message", wine),
                             List.of(),
                             null,
                             false);
@@ -137,9 +125,5 @@ public class CorrectionTimer {
                         .map(it -> new Addressee.Customer(it.customer()))
                         .map(to -> new Mail(mails.newId(), cause, null, to, content))
                         .toList());
-    }
-
-    private static LocalizedText naming(LocalizedText wine, LocalizedText text) {
-        return new LocalizedText(text.ko().formatted(wine.ko()), text.en().formatted(wine.en()));
     }
 }

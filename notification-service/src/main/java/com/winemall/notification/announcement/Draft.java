@@ -1,34 +1,46 @@
 package com.winemall.notification.announcement;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.settings.Languages;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.media.Schema;
-import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// What the merchant has written and chosen. It is about either a sale or some wines.
 ///
+/// @param subject by the codes of its languages, as is the message
 /// @param eventId of a release or an allocation
 /// @param productIds of wines on the shelf
 /// @param groupId of the customers who get it; absent for all customers
 @Schema(name = "AnnouncementDraft")
 record Draft(
-        @NotNull @Valid Subject subject,
-        @NotNull @Valid Words message,
+        @NotNull @Schema(implementation = Subject.class) @JsonInclude(content = NON_NULL)
+                SortedMap<String, @Nullable String> subject,
+        @NotNull @Schema(implementation = Words.class) @JsonInclude(content = NON_NULL)
+                SortedMap<String, @Nullable String> message,
         @Nullable UUID eventId,
         @Nullable @Size(max = Draft.WINES_MAX) List<@NotNull UUID> productIds,
         @Nullable UUID groupId)
         implements StrictBody {
 
     static final int WINES_MAX = 6;
+
+    private static final int SUBJECT_MAX = 100;
+    private static final int MESSAGE_MAX = 2_000;
 
     /// The template puts this mark before the subject, and it must not be there twice.
     private static final Pattern ADVERTISING_MARK =
@@ -40,47 +52,68 @@ record Draft(
                 : productIds.stream().distinct().map(ProductId::new).toList();
     }
 
-    /// @throws ProblemException if a text is missing, or the draft is not about exactly one thing
+    LocalizedText subjectText() {
+        return text(subject).map(it -> ADVERTISING_MARK.matcher(it).replaceFirst(""));
+    }
+
+    LocalizedText messageText() {
+        return text(message);
+    }
+
+    /// @throws ProblemException if a text is missing or too long, or the draft is not about exactly
+    ///   one thing
     void requireComplete() {
-        if (isBlank(subject.ko()) && isBlank(subject.en())) {
-            throw ProblemException.invalid("subject", "must have a text in ko or en");
-        }
-        if (isBlank(message.ko()) && isBlank(message.en())) {
-            throw ProblemException.invalid("message", "must have a text in ko or en");
-        }
+        requireText("subject", subject, SUBJECT_MAX);
+        requireText("message", message, MESSAGE_MAX);
         if ((eventId == null) == wines().isEmpty()) {
             throw ProblemException.invalid(
                     "eventId", "must be given if and only if there are no productIds");
         }
     }
 
-    /// Customers whose language has no text get the other one.
-    private static LocalizedText inBothLanguages(@Nullable String ko, @Nullable String en) {
-        return new LocalizedText(
-                Objects.requireNonNull(isBlank(ko) ? en : ko).strip(),
-                Objects.requireNonNull(isBlank(en) ? ko : en).strip());
+    private static void requireText(
+            String field, Map<String, @Nullable String> byCode, int lengthMax) {
+        byCode.forEach((code, text) -> {
+            if (Languages.find(code).isEmpty()) {
+                throw ProblemException.invalid(field, "must have only languages of the shop");
+            }
+            if (text != null && text.length() > lengthMax) {
+                throw ProblemException.invalid(
+                        field + "." + code, "size must be between 0 and " + lengthMax);
+            }
+        });
+        if (written(byCode).isEmpty()) {
+            throw ProblemException.invalid(field, "must have a text in at least one language");
+        }
     }
 
-    private static boolean isBlank(@Nullable String text) {
-        return text == null || text.isBlank();
+    /// Customers whose language has no text get the English one. If that is missing, too, they get
+    /// a text that the merchant has written.
+    private static LocalizedText text(Map<String, @Nullable String> byCode) {
+        var texts = written(byCode);
+        texts.putIfAbsent(Language.ENGLISH.code(), texts.sequencedValues().getFirst());
+        return LocalizedText.ofCodes(texts);
     }
+
+    private static SortedMap<String, String> written(Map<String, @Nullable String> byCode) {
+        SortedMap<String, String> texts = new TreeMap<>();
+        byCode.forEach((code, text) -> {
+            if (text != null && !text.isBlank()) {
+                texts.put(code, text.strip());
+            }
+        });
+        return texts;
+    }
+
+    // These records only describe the two maps to OpenAPI, with the languages that every shop has.
 
     @Schema(name = "AnnouncementSubject")
-    record Subject(@Nullable @Size(max = 100) String ko, @Nullable @Size(max = 100) String en) {
-
-        LocalizedText text() {
-            var text = inBothLanguages(ko, en);
-            return new LocalizedText(
-                    ADVERTISING_MARK.matcher(text.ko()).replaceFirst(""),
-                    ADVERTISING_MARK.matcher(text.en()).replaceFirst(""));
-        }
-    }
+    record Subject(
+            @Nullable @Size(max = SUBJECT_MAX) String ko,
+            @Nullable @Size(max = SUBJECT_MAX) String en) {}
 
     @Schema(name = "AnnouncementMessage")
-    record Words(@Nullable @Size(max = 2_000) String ko, @Nullable @Size(max = 2_000) String en) {
-
-        LocalizedText text() {
-            return inBothLanguages(ko, en);
-        }
-    }
+    record Words(
+            @Nullable @Size(max = MESSAGE_MAX) String ko,
+            @Nullable @Size(max = MESSAGE_MAX) String en) {}
 }

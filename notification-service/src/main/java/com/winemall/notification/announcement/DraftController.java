@@ -4,9 +4,9 @@ import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.template.MailTexts;
+import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.idempotency.Idempotency;
@@ -137,8 +137,10 @@ class DraftController {
     /// Once the sending has begun, this shows the mail that the customers got.
     @Operation(summary = "Get the mail of an announcement")
     @GetMapping("/{id}/preview")
-    MailTexts.MailPreview preview(@PathVariable UUID id, @RequestParam MailLanguage language) {
-        return texts.preview(content(id), language);
+    MailTexts.MailPreview preview(
+            @PathVariable UUID id,
+            @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
+        return texts.preview(content(id), RequestedLanguage.of(language));
     }
 
     /// The console shows this document in a frame, because its own Content-Security-Policy forbids
@@ -151,14 +153,16 @@ class DraftController {
                     @Content(
                             mediaType = MediaType.TEXT_HTML_VALUE,
                             schema = @Schema(type = "string")))
-    ResponseEntity<String> mail(@PathVariable UUID id, @RequestParam MailLanguage language) {
+    ResponseEntity<String> mail(
+            @PathVariable UUID id,
+            @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
         return ResponseEntity.ok()
                 .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))
                 .header(
                         "Content-Security-Policy",
                         "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src %s; frame-ancestors 'self'"
                                 .formatted(url.base()))
-                .body(texts.preview(content(id), language).html());
+                .body(texts.preview(content(id), RequestedLanguage.of(language)).html());
     }
 
     @Operation(summary = "Send an announcement to one address as a test")
@@ -173,7 +177,8 @@ class DraftController {
                                 mail,
                                 id + "/test/" + mail,
                                 null,
-                                new Addressee.Address(body.address(), body.language()),
+                                new Addressee.Address(
+                                        body.address(), RequestedLanguage.of(body.language())),
                                 content)));
     }
 
@@ -209,5 +214,6 @@ class DraftController {
     }
 
     record NewAnnouncementTest(
-            @NotBlank @Email @Size(max = 254) String address, @NotNull MailLanguage language) {}
+            @NotBlank @Email @Size(max = 254) String address,
+            @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}
 }

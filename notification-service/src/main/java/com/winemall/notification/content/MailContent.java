@@ -1,6 +1,6 @@
 package com.winemall.notification.content;
 
-/// The variables of a mail's templates, by name. They are stored as JSON until the mail is sent, so
+/// The variables of a mail's template, by name. They are stored as JSON until the mail is sent, so
 /// rows of the previous version must stay readable when a component is renamed or added. Names of
 /// people are not part of the content. `MailRetention` deletes a `deliveryAddress` when its
 /// customer leaves.
@@ -14,7 +14,7 @@ public interface MailContent {
     interface AboutOrder extends MailContent {}
 
     /// Sent only to a customer who consents to advertising at that moment, and otherwise withdrawn.
-    /// Its templates and headers get the customer's link to unsubscribe.
+    /// Its template and headers get the customer's link to unsubscribe.
     interface NeedsConsent extends MailContent {}
 
     /// Has a link that opens an account. Its token is encrypted until the mail is rendered.

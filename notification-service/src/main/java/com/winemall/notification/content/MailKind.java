@@ -109,7 +109,7 @@ public enum MailKind {
         return MailContent.AboutOrder.class.isAssignableFrom(contentType);
     }
 
-    /// File name of its templates without the extension: `order-accepted`.
+    /// File name of its template without the extension: `order-accepted`.
     public String templateName() {
         // A test has to look exactly like the announcement.
         var shown = this == ANNOUNCEMENT_TEST ? ANNOUNCEMENT : this;

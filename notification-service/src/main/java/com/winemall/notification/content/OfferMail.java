@@ -20,12 +20,12 @@ public sealed interface OfferMail extends MailContent {
         @Nullable LocalizedText wine();
 
         default LocalizedText title() {
-            return Objects.requireNonNullElse(wine(), LocalizedText.of(name(), null));
+            return Objects.requireNonNullElse(wine(), LocalizedText.of(name()));
         }
 
         /// Returns the merchant's name for the sale, or null if the title says the same.
         default @Nullable String saleName() {
-            return name().equals(title().en()) || name().equals(title().ko()) ? null : name();
+            return title().byLanguage().containsValue(name()) ? null : name();
         }
     }
 

@@ -6,10 +6,10 @@ import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
+import com.winemall.settings.Languages;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -74,7 +74,7 @@ class LinkListener extends MailListener<UserEvent.LinkRequest> {
     }
 
     private static Addressee address(String email, String locale) {
-        return new Addressee.Address(email, MailLanguage.of(locale));
+        return new Addressee.Address(email, Languages.closestTo(locale));
     }
 
     private Stream<Mail> mail(String cause, Addressee to, MailContent content) {

@@ -2,7 +2,6 @@ package com.winemall.notification.history;
 
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailQueries.MailSummary;
 import com.winemall.notification.mail.MailSettings;
@@ -10,6 +9,7 @@ import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.template.MailTexts;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -86,7 +86,7 @@ class NotificationController {
         var language =
                 mail.language() == null
                         ? settings.staffLanguageIn(shop.get())
-                        : MailLanguage.of(mail.language());
+                        : Languages.closestTo(mail.language());
         return new MailText(texts.read(mail.kind(), mail.json(), mail.name(), language));
     }
 

@@ -3,14 +3,15 @@ package com.winemall.notification.history;
 import com.winemall.notification.content.StaffMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailQueries.MailSummary;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.Providers;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Email;
@@ -65,7 +66,7 @@ class TestMailController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     MailTest sendMail(Caller caller, @Valid @RequestBody NewTestMail body) {
         var id = mails.newId();
-        var to = new Addressee.Address(body.address(), body.language());
+        var to = new Addressee.Address(body.address(), RequestedLanguage.of(body.language()));
         mails.write(List.of(new Mail(id, CAUSE + "/" + id, null, to, new StaffMail.TestMail())));
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
@@ -75,7 +76,8 @@ class TestMailController {
     }
 
     record NewTestMail(
-            @NotBlank @Email @Size(max = 254) String address, @NotNull MailLanguage language) {}
+            @NotBlank @Email @Size(max = 254) String address,
+            @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}
 
     /// @param last absent if no test mail was requested
     /// @param bounced whether its address has bounced or complained, which a provider may report

@@ -1,6 +1,7 @@
 package com.winemall.notification.mail;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 
 /// The recipient as known when the mail is written.
 public sealed interface Addressee {
@@ -12,5 +13,5 @@ public sealed interface Addressee {
     record Staff(String address) implements Addressee {}
 
     /// An address that does not belong to a member yet, or that a member is about to give up.
-    record Address(String address, MailLanguage language) implements Addressee {}
+    record Address(String address, Language language) implements Addressee {}
 }

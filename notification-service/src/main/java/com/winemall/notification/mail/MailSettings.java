@@ -1,5 +1,6 @@
 package com.winemall.notification.mail;
 
+import com.winemall.contracts.Language;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.secret.Secret;
@@ -26,7 +27,7 @@ import org.springframework.validation.annotation.Validated;
 @ConfigurationProperties("winemall.mail")
 public record MailSettings(
         @Nullable String from,
-        @Nullable MailLanguage staffLanguage,
+        @Nullable Language staffLanguage,
         @DefaultValue("1m") Duration reminderLead,
         @DefaultValue("3d") Duration pickupReminderLead,
         @DefaultValue("14") @DecimalMin("0.1") @DecimalMax("10000") double perSecond,
@@ -50,13 +51,9 @@ public record MailSettings(
         return Duration.ofSeconds((long) Math.ceil(mails / perSecond));
     }
 
-    /// Returns the language of mails to staff. Unless it is set, it is Korean for a shop in Korea
-    /// and English for any other.
-    public MailLanguage staffLanguageIn(ShopSettings shop) {
-        if (staffLanguage != null) {
-            return staffLanguage;
-        }
-        return shop.law().isKorean() ? MailLanguage.KO : MailLanguage.EN;
+    /// Returns the language of mails to staff. Unless it is set, it is that of the shop's country.
+    public Language staffLanguageIn(ShopSettings shop) {
+        return staffLanguage == null ? shop.law().language() : staffLanguage;
     }
 
     /// @throws InvalidSetting if the sender is not set

@@ -439,6 +439,6 @@ public class Mails {
 
     /// Returns null for customers and staff, whose language is looked up when the mail is sent.
     private static @Nullable String language(Addressee addressee) {
-        return addressee instanceof Addressee.Address(_, var language) ? language.tag() : null;
+        return addressee instanceof Addressee.Address(_, var language) ? language.code() : null;
     }
 }

@@ -6,10 +6,11 @@ import static com.winemall.starter.jdbc.SqlArrays.longs;
 import static com.winemall.starter.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.notification.mail.MailLanguage;
+import com.winemall.settings.Languages;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -327,10 +328,10 @@ public class RestockSubscriptions {
     }
 
     /// Empty if the customer is unknown or has left.
-    Optional<MailLanguage> languageOf(CustomerId customer) {
+    Optional<Language> languageOf(CustomerId customer) {
         return jdbc.sql("select locale from customer where id = :id and not has_left")
                 .param("id", customer.value())
-                .query((row, _) -> MailLanguage.of(row.getString("locale")))
+                .query((row, _) -> Languages.closestTo(row.getString("locale")))
                 .optional();
     }
 

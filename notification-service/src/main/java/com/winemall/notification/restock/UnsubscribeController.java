@@ -2,10 +2,11 @@ package com.winemall.notification.restock;
 
 import com.samskivert.mustache.Mustache;
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.template.UnsubscribeLinks;
 import com.winemall.notification.template.UnsubscribeLinks.Subscription;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
+import com.winemall.settings.Messages;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -32,6 +33,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/restock-subscriptions/unsubscribe")
 class UnsubscribeController {
 
+    private static final Messages TEXTS = Messages.named("restock-page");
+    private static final String QUESTION = "unsubscribe";
     private static final MediaType HTML = new MediaType("text", "html", StandardCharsets.UTF_8);
     private static final Mustache.Compiler PAGES =
             Mustache.compiler()
@@ -68,7 +71,7 @@ class UnsubscribeController {
                             mediaType = MediaType.TEXT_HTML_VALUE,
                             schema = @Schema(type = "string")))
     ResponseEntity<String> ask(@RequestParam(required = false) @Nullable String token) {
-        return page("unsubscribe", read(token));
+        return page(QUESTION, read(token));
     }
 
     @Operation(summary = "End a restock notice by the link in its mail")
@@ -95,16 +98,25 @@ class UnsubscribeController {
     }
 
     private ResponseEntity<String> page(String name, Subscription subscription) {
-        var language =
-                subscriptions.languageOf(subscription.customer()).orElse(MailLanguage.KO).tag();
+        var language = subscriptions.languageOf(subscription.customer()).orElse(Languages.DEFAULT);
         var look = settings.get().look();
         var colours = look.palette().customProperties();
         var html =
-                PAGES.loadTemplate(language + "/" + name + ".html")
+                PAGES.loadTemplate("restock-notice.html")
                         .execute(
                                 Map.of(
                                         "language",
                                         language,
+                                        "title",
+                                        TEXTS.get(language, name + ".title"),
+                                        "text",
+                                        TEXTS.get(language, name + ".text"),
+                                        "asks",
+                                        name.equals(QUESTION),
+                                        "button",
+                                        TEXTS.get(language, "button"),
+                                        "toShop",
+                                        TEXTS.get(language, "to-shop"),
                                         "shopName",
                                         look.name(),
                                         "accent",

@@ -6,7 +6,6 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailPriority;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
@@ -14,6 +13,7 @@ import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.Mails;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -283,7 +283,7 @@ class MailClaims {
                 .param("ids", texts(attempts, attempt -> attempt.mail().id()))
                 .param("claims", texts(attempts, attempt -> attempt.mail().claim()))
                 .param("statuses", texts(attempts, Attempt::status))
-                .param("languages", texts(attempts, it -> it.mail().recipient().language().tag()))
+                .param("languages", texts(attempts, it -> it.mail().recipient().language().code()))
                 .param("subjects", texts(attempts, Attempt::subject))
                 .param("errors", texts(attempts, Attempt::error))
                 .param("messages", texts(attempts, Attempt::messageId))
@@ -306,7 +306,7 @@ class MailClaims {
                         row.getString("name"),
                         language == null
                                 ? settings.staffLanguageIn(shop.get())
-                                : MailLanguage.of(language),
+                                : Languages.closestTo(language),
                         row.getString("unsubscribe_token"),
                         row.getBoolean("unclaimed")),
                 row.getString("facts"),

@@ -1,6 +1,6 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.mail.MailLanguage;
+import com.winemall.contracts.Language;
 import org.jspecify.annotations.Nullable;
 
 /// The recipient as known when the mail is sent.
@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 public record Recipient(
         String address,
         @Nullable String name,
-        MailLanguage language,
+        Language language,
         @Nullable String unsubscribeToken,
         boolean unclaimed) {
 
     /// A recipient who can log in, or has no account, and does not consent to advertising.
-    public Recipient(String address, @Nullable String name, MailLanguage language) {
+    public Recipient(String address, @Nullable String name, Language language) {
         this(address, name, language, null, false);
     }
 }

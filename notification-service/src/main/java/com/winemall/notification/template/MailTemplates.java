@@ -6,12 +6,11 @@ import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.Language;
 import com.winemall.notification.content.MailKind;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.settings.ShopCurrency;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.Map;
@@ -19,18 +18,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 
-/// The templates of one language: for each kind `<kind>.html`, and `<kind>.txt` with the subject in
-/// its first line. The service does not start if a file or a sentence is missing.
+/// The templates of one language, which are the files `mail/<language>/<kind>.html` and the parts
+/// that they include. A file that is not translated is taken from the English ones. The service
+/// does not start if an English file or sentence is missing.
 final class MailTemplates {
 
-    private static final String SUBJECT = "Subject: ";
-    private static final String END_OF_SUBJECT = "\n\n";
+    private final Language language;
+    private final Map<MailKind, Template> templates = new EnumMap<>(MailKind.class);
 
-    private final String directory;
-    private final Map<MailKind, MailTemplate> templates = new EnumMap<>(MailKind.class);
-
-    MailTemplates(MailLanguage language, ZoneId zone, ShopCurrency currency) {
-        this.directory = "/mail/" + language.tag() + "/";
+    MailTemplates(Language language, ZoneId zone, ShopCurrency currency) {
+        this.language = language;
         var formatter = new ValueFormatter(language, zone, currency);
         formatter.requireSentences(Stream.of(CancelReason.class, CouponProblem.class));
         var compiler =
@@ -41,36 +38,21 @@ final class MailTemplates {
                         .nullValue("")
                         .emptyStringIsFalse(true);
         for (var kind : MailKind.values()) {
-            templates.put(kind, compile(kind, compiler));
+            templates.put(kind, compiler.loadTemplate(kind.templateName() + ".html"));
         }
     }
 
-    MailTemplate of(MailKind kind) {
+    Template of(MailKind kind) {
         return Objects.requireNonNull(templates.get(kind));
     }
 
-    private MailTemplate compile(MailKind kind, Mustache.Compiler compiler) {
-        var plain = compiler.escapeHTML(false);
-        var file = kind.templateName() + ".txt";
-        var text = read(file);
-        int end = text.indexOf(END_OF_SUBJECT);
-        if (!text.startsWith(SUBJECT) || end < 0) {
-            throw new IllegalStateException(directory + file + " has no subject");
-        }
-        return new MailTemplate(
-                plain.compile(text.substring(SUBJECT.length(), end)),
-                plain.compile(text.substring(end + END_OF_SUBJECT.length())),
-                compiler.loadTemplate(kind.templateName() + ".html"));
+    private String read(String file) throws IOException {
+        var translated = resource(language, file);
+        return (translated.exists() ? translated : resource(Language.ENGLISH, file))
+                .getContentAsString(UTF_8);
     }
 
-    private String read(String file) {
-        try {
-            return new ClassPathResource(directory + file, MailTemplates.class)
-                    .getContentAsString(UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static ClassPathResource resource(Language language, String file) {
+        return new ClassPathResource("/mail/" + language.code() + "/" + file, MailTemplates.class);
     }
-
-    record MailTemplate(Template subject, Template text, Template html) {}
 }

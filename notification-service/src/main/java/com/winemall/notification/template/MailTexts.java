@@ -1,8 +1,8 @@
 package com.winemall.notification.template;
 
+import com.winemall.contracts.Language;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
-import com.winemall.notification.mail.MailLanguage;
 import org.jspecify.annotations.Nullable;
 
 /// Renders mails for an operator to read.
@@ -13,10 +13,10 @@ public interface MailTexts {
     ///
     /// @param content the JSON of a [MailContent]
     /// @param name of the recipient
-    String read(MailKind kind, String content, @Nullable String name, MailLanguage language);
+    String read(MailKind kind, String content, @Nullable String name, Language language);
 
     /// Renders a mail that is not addressed to any customer yet.
-    MailPreview preview(MailContent content, MailLanguage language);
+    MailPreview preview(MailContent content, Language language);
 
     record MailPreview(String subject, String text, String html) {}
 }

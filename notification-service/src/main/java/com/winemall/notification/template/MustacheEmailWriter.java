@@ -2,17 +2,17 @@ package com.winemall.notification.template;
 
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
-import com.samskivert.mustache.Template;
+import com.winemall.contracts.Language;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.sending.ClaimedMail;
 import com.winemall.notification.sending.EmailWriter;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.Palette;
 import com.winemall.settings.ShopSettings;
@@ -20,12 +20,13 @@ import com.winemall.settings.ShopUrl;
 import java.io.StringWriter;
 import java.net.URI;
 import java.text.Normalizer;
-import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,7 +50,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                     "[/\\\\:@]|www|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]",
                     CASE_INSENSITIVE);
 
-    private final Supplier<Map<MailLanguage, MailTemplates>> templates;
+    private final Supplier<Function<Language, MailTemplates>> templates;
     private final JsonMapper json = JsonMapper.builder().build();
     private final URI shop;
     private final CurrentSettings settings;
@@ -61,16 +62,17 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         this.settings = settings;
         this.links = links;
         // A missing template stops the start instead of the first mail.
-        var _ = templates.get();
+        for (var language : Languages.all()) {
+            var _ = templates.get().apply(language);
+        }
     }
 
-    private static Map<MailLanguage, MailTemplates> compile(ShopSettings settings) {
-        var templates = new EnumMap<MailLanguage, MailTemplates>(MailLanguage.class);
-        for (var language : MailLanguage.values()) {
-            templates.put(
-                    language, new MailTemplates(language, settings.zone(), settings.currency()));
-        }
-        return templates;
+    private static Function<Language, MailTemplates> compile(ShopSettings settings) {
+        Map<Language, MailTemplates> compiled = new ConcurrentHashMap<>();
+        return language ->
+                compiled.computeIfAbsent(
+                        language,
+                        _ -> new MailTemplates(language, settings.zone(), settings.currency()));
     }
 
     @Override
@@ -79,45 +81,44 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         MailContent content = json.readValue(mail.content(), mail.kind().contentType());
         var unsubscribe = unsubscribeLink(mail, content);
         var context = context(recipient.name(), recipient.address(), unsubscribe, claimLink(mail));
-        var template =
-                Objects.requireNonNull(templates.get().get(recipient.language())).of(mail.kind());
+        var rendered = render(mail.kind(), recipient.language(), content, context);
         return new Email(
                 mail.id(),
                 mail.kind(),
                 recipient.address(),
-                subject(template, content, context),
-                render(template.text(), content, context),
-                render(template.html(), content, context),
+                rendered.subject(),
+                rendered.text(),
+                rendered.html(),
                 unsubscribe);
     }
 
     @Override
-    public String read(
-            MailKind kind, String content, @Nullable String name, MailLanguage language) {
+    public String read(MailKind kind, String content, @Nullable String name, Language language) {
         var masked = (ObjectNode) json.readTree(content);
         SECRETS.stream().filter(masked::has).forEach(secret -> masked.put(secret, MASK));
         return render(
-                Objects.requireNonNull(templates.get().get(language)).of(kind).text(),
-                json.treeToValue(masked, kind.contentType()),
-                context(name, null, null, null));
+                        kind,
+                        language,
+                        json.treeToValue(masked, kind.contentType()),
+                        context(name, null, null, null))
+                .text();
     }
 
     @Override
-    public MailPreview preview(MailContent content, MailLanguage language) {
-        var template = Objects.requireNonNull(templates.get().get(language)).of(content.kind());
-        var context = context(null, null, null, null);
-        return new MailPreview(
-                subject(template, content, context),
-                render(template.text(), content, context),
-                render(template.html(), content, context));
+    public MailPreview preview(MailContent content, Language language) {
+        return render(content.kind(), language, content, context(null, null, null, null));
     }
 
-    private static String subject(
-            MailTemplates.MailTemplate template, MailContent content, Context context) {
-        return CONTROL_CHARACTERS
-                .matcher(render(template.subject(), content, context))
-                .replaceAll(" ")
-                .strip();
+    /// The template makes the HTML. Its title is the subject, and the plain text is derived from
+    /// it.
+    private MailPreview render(
+            MailKind kind, Language language, MailContent content, Context context) {
+        var output = new StringWriter();
+        templates.get().apply(language).of(kind).execute(content, context, output);
+        var html = output.toString();
+        var document = Jsoup.parse(html);
+        var subject = CONTROL_CHARACTERS.matcher(document.title()).replaceAll(" ").strip();
+        return new MailPreview(subject, PlainText.of(document), html);
     }
 
     private @Nullable URI unsubscribeLink(ClaimedMail mail, MailContent content) {
@@ -170,17 +171,11 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                 : name;
     }
 
-    private static String render(Template template, MailContent content, Context context) {
-        var text = new StringWriter();
-        template.execute(content, context, text);
-        return text.toString();
-    }
-
     /// @param sentTo null when the mail is rendered for an operator to read
     /// @param shopName a Korean particle depends on the last letter of the word before it, so only
     ///   `의`, `에` and `에서`, which have one form, may follow this name
     /// @param logo its path; null if the shop has none
-    /// @param claim where to claim an imported account; the layout and the footer show it
+    /// @param claim where to claim an imported account; the layout shows it
     /// @param showsWines false if only adults may see the wines. A mail program cannot log in, so
     ///   it could not load their pictures
     private record Context(

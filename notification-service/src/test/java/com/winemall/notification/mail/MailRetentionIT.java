@@ -5,6 +5,7 @@ import static com.winemall.notification.mail.SomeMails.newCustomer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.content.Amount;
@@ -160,7 +161,7 @@ class MailRetentionIT {
                 new MailId(newCustomer().value()),
                 customer + "/2026",
                 null,
-                new Addressee.Address(customer + "@example.com", MailLanguage.KO),
+                new Addressee.Address(customer + "@example.com", Language.KOREAN),
                 new AccountMail.EmailConfirmation("token"));
     }
 

@@ -2,6 +2,7 @@ package com.winemall.notification.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.Language;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.ShopSettings;
 import java.util.Map;
@@ -16,14 +17,14 @@ class StaffLanguageTest {
     void staff_get_korean_mails_in_korea_and_english_ones_elsewhere() {
         var settings = TestSettings.with(Map.of());
 
-        assertThat(settings.staffLanguageIn(TestSettings.KOREAN_SHOP)).isEqualTo(MailLanguage.KO);
-        assertThat(settings.staffLanguageIn(FRENCH_SHOP)).isEqualTo(MailLanguage.EN);
+        assertThat(settings.staffLanguageIn(TestSettings.KOREAN_SHOP)).isEqualTo(Language.KOREAN);
+        assertThat(settings.staffLanguageIn(FRENCH_SHOP)).isEqualTo(Language.ENGLISH);
     }
 
     @Test
     void a_language_that_is_set_applies_in_any_country() {
         var settings = TestSettings.with(Map.of("staff-language", "ko"));
 
-        assertThat(settings.staffLanguageIn(FRENCH_SHOP)).isEqualTo(MailLanguage.KO);
+        assertThat(settings.staffLanguageIn(FRENCH_SHOP)).isEqualTo(Language.KOREAN);
     }
 }

@@ -218,7 +218,7 @@ class OrderMailsTest {
                                 7,
                                 "/orders/" + order,
                                 false,
-                                new LocalizedText("바롤로", "Barolo")));
+                                LocalizedText.of("Barolo", "바롤로")));
     }
 
     @Test

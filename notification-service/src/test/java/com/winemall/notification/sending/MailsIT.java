@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.content.MailKind;
@@ -16,7 +17,6 @@ import com.winemall.notification.mail.Addressee.Customer;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailDatabase;
 import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.MailQueries.MailSummary;
 import com.winemall.notification.mail.MailStatus;
@@ -210,7 +210,7 @@ class MailsIT {
         var claimed = claim().getFirst();
 
         assertThat(claimed.recipient())
-                .isEqualTo(new Recipient("new@example.com", "Jane", MailLanguage.EN));
+                .isEqualTo(new Recipient("new@example.com", "Jane", Language.ENGLISH));
         assertThat(JsonMapper.shared().readValue(claimed.content(), OrderAccepted.class))
                 .isEqualTo(SomeMails.ACCEPTED);
     }
@@ -219,7 +219,7 @@ class MailsIT {
     void a_customer_with_another_language_gets_korean_mails() {
         database.write(List.of(mailTo(database.customer("fr"))));
 
-        assertThat(claim().getFirst().recipient().language()).isEqualTo(MailLanguage.KO);
+        assertThat(claim().getFirst().recipient().language()).isEqualTo(Language.KOREAN);
     }
 
     @Test

@@ -3,6 +3,7 @@ package com.winemall.notification.template;
 import static com.winemall.notification.mail.SomeMails.DUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
@@ -15,7 +16,6 @@ import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
 import com.winemall.notification.content.NoticeMail.ReleaseReminder;
 import com.winemall.notification.content.NoticeMail.ShownWine;
 import com.winemall.notification.content.OfferMail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.Email;
@@ -32,7 +32,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The mails that show a wine with its picture: announcements, reminders of releases, and offers.
 class AnnouncementMailsTest {
@@ -43,13 +43,13 @@ class AnnouncementMailsTest {
     private static final ShownWine BAROLO =
             new ShownWine(
                     new ProductId(new UUID(2, 1)),
-                    new LocalizedText("바롤로 2019", "Barolo 2019"),
+                    LocalizedText.of("Barolo 2019", "바롤로 2019"),
                     new Amount(90_000),
                     null);
     private static final ShownWine CHABLIS =
             new ShownWine(
                     new ProductId(new UUID(2, 2)),
-                    new LocalizedText("샤블리 2022", "Chablis 2022"),
+                    LocalizedText.of("Chablis 2022", "샤블리 2022"),
                     new Amount(240_000),
                     6);
     private static final String PICTURE =
@@ -72,9 +72,9 @@ class AnnouncementMailsTest {
                     TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
 
     @ParameterizedTest
-    @EnumSource
+    @ValueSource(strings = {"en", "ko"})
     void an_announcement_from_korea_follows_the_rules_of_advertising_in_either_language(
-            MailLanguage language) {
+            Language language) {
         var email = write(RELEASE, language);
 
         assertThat(email.subject()).startsWith("(광고) [Test Cellar] ");
@@ -91,7 +91,7 @@ class AnnouncementMailsTest {
 
     @Test
     void a_release_is_announced_with_its_price_its_tiers_and_its_limits() {
-        var email = write(RELEASE, MailLanguage.EN);
+        var email = write(RELEASE, Language.ENGLISH);
 
         assertThat(email.text())
                 .contains(
@@ -104,6 +104,7 @@ class AnnouncementMailsTest {
 
                         Opens for invited customers: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
                         Opens for all customers: Thursday, 5 March 2026, 15:05 (Korean Standard Time)
+
                         You can enter the draw from Thursday, 5 March 2026, 14:00 (Korean Standard Time). Every entry before the opening has the same chance, so there is no need to hurry.
 
                         This release is only for customers who have bought from us before.
@@ -116,16 +117,16 @@ class AnnouncementMailsTest {
 
     @Test
     void each_wine_has_its_link_and_an_allocation_leads_to_the_customers_own_page() {
-        var wines = write(announcement(null, BAROLO, CHABLIS), MailLanguage.KO);
+        var wines = write(announcement(null, BAROLO, CHABLIS), Language.KOREAN);
         var allocation =
                 write(
                         announcement(
                                 new AnnouncedSale(SALE, false, DUE, null, DUE, null, null), BAROLO),
-                        MailLanguage.KO);
+                        Language.KOREAN);
 
         assertThat(wines.text())
                 .contains(
-                        "샤블리 2022\n6병들이 한 묶음에 240,000원\n상품 보기: "
+                        "샤블리 2022\n6병들이 한 묶음에 240,000원\n\n상품 보기: "
                                 + SHOP
                                 + "/products/"
                                 + CHABLIS.productId());
@@ -136,10 +137,10 @@ class AnnouncementMailsTest {
 
     @Test
     void a_test_looks_like_the_announcement() {
-        var test = write(RELEASE.asTest(), MailLanguage.KO);
+        var test = write(RELEASE.asTest(), Language.KOREAN);
 
         assertThat(test.kind()).isEqualTo(MailKind.ANNOUNCEMENT_TEST);
-        assertThat(test.html()).isEqualTo(write(RELEASE, MailLanguage.KO).html());
+        assertThat(test.html()).isEqualTo(write(RELEASE, Language.KOREAN).html());
     }
 
     @Test
@@ -149,7 +150,7 @@ class AnnouncementMailsTest {
                         new ShopRegion(
                                 "FR", ZoneId.of("Europe/Paris"), Currency.getInstance("EUR"), 14));
 
-        var email = write(RELEASE, MailLanguage.EN);
+        var email = write(RELEASE, Language.ENGLISH);
 
         assertThat(email.subject()).isEqualTo("[Test Cellar] The 2019 is here");
         assertThat(email.text()).contains("Unsubscribe: " + UNSUBSCRIBE).doesNotContain("수신");
@@ -159,7 +160,7 @@ class AnnouncementMailsTest {
     void a_shop_that_shows_its_wines_only_to_adults_sends_no_picture() {
         settings = settings.with(new AgeRule(AdultsOnly.ACCESS));
 
-        assertThat(write(RELEASE, MailLanguage.EN).html()).doesNotContain("<img");
+        assertThat(write(RELEASE, Language.ENGLISH).html()).doesNotContain("<img");
     }
 
     @Test
@@ -175,11 +176,11 @@ class AnnouncementMailsTest {
                                 false,
                                 true,
                                 true),
-                        MailLanguage.EN);
+                        Language.ENGLISH);
         var ofNotice =
                 write(
                         new ReleaseReminder(SALE, BAROLO, DUE, null, null, false, false, false),
-                        MailLanguage.KO);
+                        Language.KOREAN);
 
         assertThat(requested.subject()).isEqualTo("[Test Cellar] New time: Barolo 2019");
         assertThat(requested.text())
@@ -198,8 +199,8 @@ class AnnouncementMailsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void the_offer_of_an_allocation_has_the_picture_and_the_merchants_words(MailLanguage language) {
+    @ValueSource(strings = {"en", "ko"})
+    void the_offer_of_an_allocation_has_the_picture_and_the_merchants_words(Language language) {
         var email =
                 write(
                         new OfferMail.AllocationOffered(
@@ -219,14 +220,14 @@ class AnnouncementMailsTest {
 
     private static Announcement announcement(@Nullable AnnouncedSale sale, ShownWine... wines) {
         return new Announcement(
-                new LocalizedText("2019년산이 들어왔습니다", "The 2019 is here"),
-                new LocalizedText("60병뿐입니다.\n서둘러 주세요.", "Only 60 <bottles>.\nBe quick."),
+                LocalizedText.of("The 2019 is here", "2019년산이 들어왔습니다"),
+                LocalizedText.of("Only 60 <bottles>.\nBe quick.", "60병뿐입니다.\n서둘러 주세요."),
                 List.of(wines),
                 sale,
                 false);
     }
 
-    private Email write(MailContent content, MailLanguage language) {
+    private Email write(MailContent content, Language language) {
         return writer.write(
                 SomeMails.claimed(
                         content,

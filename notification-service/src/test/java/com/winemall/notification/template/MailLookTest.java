@@ -2,8 +2,8 @@ package com.winemall.notification.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.Language;
 import com.winemall.notification.content.AccountMail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.Email;
@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Mails have the merchant's name, logo and colour.
@@ -28,8 +27,8 @@ class MailLookTest {
                     TestSettings.SHOP, () -> settings, TestLinks.of(TestSettings.with(Map.of())));
 
     @ParameterizedTest
-    @EnumSource
-    void the_next_mail_has_the_new_look(MailLanguage language) {
+    @ValueSource(strings = {"en", "ko"})
+    void the_next_mail_has_the_new_look(Language language) {
         assertThat(write(language).html()).contains("#0f4a37").doesNotContain("<img");
 
         settings = settings.with(new Look("Léon & Fils", "a.png", "#7b1e3a", null, null));
@@ -45,7 +44,7 @@ class MailLookTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mail", "pages"})
+    @ValueSource(strings = {"mail", "messages", "pages"})
     void no_template_has_a_name_or_an_accent_of_its_own_and_any_name_fits_its_korean(
             String directory) throws IOException {
         try (var files = Files.walk(Path.of("src/main/resources", directory))) {
@@ -60,7 +59,7 @@ class MailLookTest {
         }
     }
 
-    private Email write(MailLanguage language) {
+    private Email write(Language language) {
         return writer.write(
                 SomeMails.claimed(
                         new AccountMail.PasswordReset("a-token"),

@@ -5,13 +5,15 @@ import static com.winemall.notification.mail.SomeMails.ORDER;
 import static com.winemall.notification.mail.SomeMails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.sending.Recipient;
+import com.winemall.settings.Languages;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
@@ -52,6 +54,8 @@ class MailsAbroadTest {
                     1_250L,
                     String.class,
                     "text",
+                    LocalizedText.class,
+                    LocalizedText.of("text"),
                     UUID.class,
                     ORDER.value(),
                     Instant.class,
@@ -86,9 +90,9 @@ class MailsAbroadTest {
     void no_mail_speaks_of_korean_rules(MailKind kind) throws ReflectiveOperationException {
         var content = (MailContent) sample(kind.contentType());
 
-        for (var language : MailLanguage.values()) {
+        for (var language : Languages.all()) {
             var email = write(kind, content, language);
-            assertThat(email.subject()).doesNotContainPattern(KOREAN);
+            assertThat(email.subject()).startsWith("[Test Cellar] ").doesNotContainPattern(KOREAN);
             assertThat(email.text()).doesNotContainPattern(KOREAN);
             assertThat(email.html()).doesNotContainPattern(KOREAN);
         }
@@ -99,12 +103,12 @@ class MailsAbroadTest {
             throws ReflectiveOperationException {
         var paid = (MailContent) sample(OrderMail.OrderPaid.class);
 
-        assertThat(write(MailKind.ORDER_PAID, paid, MailLanguage.EN).text())
+        assertThat(write(MailKind.ORDER_PAID, paid, Language.ENGLISH).text())
                 .contains("within 14 days", "Amount paid: €12.50", "06:05 (Central European")
                 .contains("Delivery method: delivery to ");
     }
 
-    private Email write(MailKind kind, MailContent content, MailLanguage language) {
+    private Email write(MailKind kind, MailContent content, Language language) {
         return writer.write(
                 claimed(kind, content, new Recipient("ada@b.example", "Ada", language)));
     }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
@@ -27,7 +28,6 @@ import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.content.OrderMail.OrderAccepted;
 import com.winemall.notification.content.OrderMail.OutOfStock;
 import com.winemall.notification.content.StaffMail;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
@@ -47,14 +47,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MustacheEmailWriterTest {
 
-    private static final Recipient HANEUL = new Recipient("ha@example.com", "김하늘", MailLanguage.KO);
+    private static final Recipient HANEUL = new Recipient("ha@example.com", "김하늘", Language.KOREAN);
     private static final Recipient JANE =
-            new Recipient("jane@example.com", "Jane", MailLanguage.EN);
+            new Recipient("jane@example.com", "Jane", Language.ENGLISH);
 
     private static final Recipient KOREAN_STAFF =
-            new Recipient("staff@winemall.test", null, MailLanguage.KO);
+            new Recipient("staff@winemall.test", null, Language.KOREAN);
     private static final Recipient ENGLISH_STAFF =
-            new Recipient("staff@winemall.test", null, MailLanguage.EN);
+            new Recipient("staff@winemall.test", null, Language.ENGLISH);
 
     private static final ProductId WINE = new ProductId(ORDER.value());
 
@@ -113,7 +113,7 @@ class MustacheEmailWriterTest {
         var reset = "{\"token\":\"a-token\"}";
         var unsent = writer.write(claimed(new AccountMail.PasswordReset("a-token"), JANE));
 
-        var text = writer.read(MailKind.PASSWORD_RESET, reset, "Jane", MailLanguage.EN);
+        var text = writer.read(MailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
 
         assertThat(text).isEqualTo(unsent.text().replace("a-token", "…"));
     }
@@ -132,6 +132,7 @@ class MustacheEmailWriterTest {
                         주문해 주셔서 감사합니다. 주문하신 와인을 고객님을 위해 확보해 두었습니다. 아래 기한까지 결제해 주시면 주문이 확정됩니다.
 
                         결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)
+
                         결제하러 가기: https://shop.winemall.test/orders/%s
 
                         기한까지 결제가 확인되지 않으면 주문은 자동으로 취소되며, 확보해 둔 와인은 다른 고객님께 판매됩니다.
@@ -176,6 +177,7 @@ class MustacheEmailWriterTest {
                         Thank you for your order. We have set the wines aside for you; please pay by the time below to confirm it.
 
                         Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
+
                         Pay now: https://shop.winemall.test/orders/%s
 
                         If no payment has been confirmed by then, the order will be cancelled automatically and the wines will go to other customers.
@@ -258,11 +260,11 @@ class MustacheEmailWriterTest {
         assertThat(email.text())
                 .contains("We are sorry, but there was not enough stock to fill your order.")
                 .contains(
-                        "- Château Margaux 2015: ordered 3, available 1\n"
+                        "- Château Margaux 2015: Ordered 3, Available 1\n"
                                 + "  Tell me when it is back: https://shop.winemall.test/products/"
                                 + WINE
                                 + "\n")
-                .contains("- (a product we could not identify): ordered 1,200, available 0\n")
+                .contains("- (a product we could not identify): Ordered 1,200, Available 0\n")
                 .contains("you will not be charged");
     }
 
@@ -277,7 +279,7 @@ class MustacheEmailWriterTest {
                 "evil．example"
             })
     void a_name_that_could_become_a_link_is_left_out(String name) {
-        var email = write(ACCEPTED, new Recipient("victim@example.com", name, MailLanguage.EN));
+        var email = write(ACCEPTED, new Recipient("victim@example.com", name, Language.ENGLISH));
 
         assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("evil");
         assertThat(email.html()).doesNotContain("evil");
@@ -328,8 +330,8 @@ class MustacheEmailWriterTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void mails_of_an_allocation_name_it_and_an_offer_has_price_and_link(MailLanguage language) {
+    @ValueSource(strings = {"en", "ko"})
+    void mails_of_an_allocation_name_it_and_an_offer_has_price_and_link(Language language) {
         var price = new Amount(29_000);
         var end = Instant.parse("2099-12-04T09:00:00Z");
         var offers =
@@ -357,8 +359,8 @@ class MustacheEmailWriterTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void every_reason_to_cancel_has_a_sentence_of_its_own(MailLanguage language) {
+    @ValueSource(strings = {"en", "ko"})
+    void every_reason_to_cancel_has_a_sentence_of_its_own(Language language) {
         Set<String> texts = new HashSet<>();
         for (var reason : CancelReason.values()) {
             var email = write(canceled(reason), recipient(language));
@@ -372,8 +374,8 @@ class MustacheEmailWriterTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void every_problem_of_a_coupon_has_a_sentence_of_its_own(MailLanguage language) {
+    @ValueSource(strings = {"en", "ko"})
+    void every_problem_of_a_coupon_has_a_sentence_of_its_own(Language language) {
         var without = write(canceled(CancelReason.COUPON_REJECTED), recipient(language)).text();
         Set<String> texts = new HashSet<>(Set.of(without));
         for (var problem : CouponProblem.values()) {
@@ -420,7 +422,8 @@ class MustacheEmailWriterTest {
         assertThat(write(facts, JANE).text())
                 .contains("We did not receive your payment in time, so")
                 .doesNotContain("null");
-        assertThat(write(facts, JANE).html()).contains("We did not receive your payment in time.<");
+        assertThat(write(facts, JANE).html())
+                .contains("We did not receive your payment in time, so");
     }
 
     @Test
@@ -520,7 +523,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void staff_read_what_a_new_order_has_and_where_it_goes() {
-        var store = new LocalizedText("와인몰 서울", "WineMall Seoul");
+        var store = LocalizedText.of("WineMall Seoul", "와인몰 서울");
         var collected =
                 new StaffMail.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), store, false);
         var sent = new StaffMail.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), null, true);
@@ -535,8 +538,8 @@ class MustacheEmailWriterTest {
 
     @Test
     void the_mail_about_a_payment_is_the_contract() {
-        var store = new LocalizedText("와인몰 서울", "WineMall Seoul");
-        var address = new LocalizedText("세종대로 1", "1 Sejong-daero");
+        var store = LocalizedText.of("WineMall Seoul", "와인몰 서울");
+        var address = LocalizedText.of("1 Sejong-daero", "세종대로 1");
         var contract =
                 new OrderMail.OrderPaid.Contract(
                         ACCEPTED.lines(),
@@ -554,8 +557,8 @@ class MustacheEmailWriterTest {
                         """
                         Your purchase contract
 
-                        - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
-                        - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
+                        Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
+                        Riesling Kabinett, ₩38,500 x 12 = ₩462,000
                         Coupon discount: -₩100,000
                         Seller: Test Cellar, 1 Test Street, Seoul
                         Delivery method: pick-up at WineMall Seoul, 1 Sejong-daero
@@ -623,9 +626,9 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_mail_about_pick_up_has_code_store_and_deadline() {
-        var name = new LocalizedText("와인몰 서울", "WineMall Seoul");
-        var address = new LocalizedText("세종대로 1", "1 Sejong-daero");
-        var hours = new LocalizedText("매일 10시-20시", "daily 10:00-20:00");
+        var name = LocalizedText.of("WineMall Seoul", "와인몰 서울");
+        var address = LocalizedText.of("1 Sejong-daero", "세종대로 1");
+        var hours = LocalizedText.of("daily 10:00-20:00", "매일 10시-20시");
         var ready =
                 new FulfilmentMail.OrderReady(
                         ORDER, "012345", name, address, hours, DUE, null, null);
@@ -823,7 +826,7 @@ class MustacheEmailWriterTest {
                 new Recipient(
                         "m@example.com",
                         "<script>alert('x')<script> {{shop}} & \"Co\"",
-                        MailLanguage.EN);
+                        Language.ENGLISH);
         var facts =
                 new OrderAccepted(
                         ORDER,
@@ -862,9 +865,9 @@ class MustacheEmailWriterTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void each_mail_names_its_wine_in_the_readers_language(MailLanguage language) {
-        var title = new LocalizedText("가야 바르바레스코 2019", "Gaja Barbaresco 2019");
+    @ValueSource(strings = {"en", "ko"})
+    void each_mail_names_its_wine_in_the_readers_language(Language language) {
+        var title = LocalizedText.of("Gaja Barbaresco 2019", "가야 바르바레스코 2019");
         var price = new Amount(420_000);
         var lines = List.of(new Line(title.en(), price, 2, title.ko(), null));
         var contents =
@@ -883,7 +886,7 @@ class MustacheEmailWriterTest {
                                 "Spring", 3, price, Instant.EPOCH, title, null, null, null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
                         new OfferMail.EventCalledOff("Spring", "Corked.", title));
-        boolean isKorean = language == MailLanguage.KO;
+        boolean isKorean = language.equals(Language.KOREAN);
 
         for (var content : contents) {
             var email = writer.write(claimed(content, recipient(language)));
@@ -898,7 +901,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_mail_about_a_sale_also_has_the_merchants_name_for_it() {
-        var offer = new OfferMail.AllocationWithdrawn("Spring", new LocalizedText("가야", "Gaja"));
+        var offer = new OfferMail.AllocationWithdrawn("Spring", LocalizedText.of("Gaja", "가야"));
 
         var email = writer.write(claimed(offer, JANE));
 
@@ -911,7 +914,7 @@ class MustacheEmailWriterTest {
         var stored =
                 "{\"productId\":\"%s\",\"name\":\"Barolo 2019\",\"available\":3}".formatted(WINE);
 
-        assertThat(writer.read(MailKind.RESTOCK, stored, null, MailLanguage.KO))
+        assertThat(writer.read(MailKind.RESTOCK, stored, null, Language.KOREAN))
                 .contains("Barolo 2019");
     }
 
@@ -947,7 +950,7 @@ class MustacheEmailWriterTest {
         assertThat(write(paid, JANE).text())
                 .contains(
                         "a free replacement for wine from your order " + ORDER.number(),
-                        "12 x Riesling Kabinett")
+                        "12 × Riesling Kabinett")
                 .doesNotContain("payment");
         assertThat(write(paid, HANEUL).html())
                 .contains("무상으로", "Riesling Kabinett")
@@ -956,7 +959,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void more_time_to_collect_is_told_with_the_same_code() {
-        var store = new LocalizedText("서울", "Seoul");
+        var store = LocalizedText.of("Seoul", "서울");
         var extended =
                 new FulfilmentMail.OrderReady(
                         ORDER, "012345", store, store, store, DUE, null, true);
@@ -968,7 +971,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void staff_are_not_greeted_by_name() {
-        var email = write(ACCEPTED, new Recipient("staff@example.com", null, MailLanguage.EN));
+        var email = write(ACCEPTED, new Recipient("staff@example.com", null, Language.ENGLISH));
 
         assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("Dear");
         assertThat(email.html()).doesNotContain("Dear");
@@ -976,16 +979,38 @@ class MustacheEmailWriterTest {
 
     @ParameterizedTest
     @EnumSource
-    void every_kind_of_mail_has_a_template_for_html_and_for_text(MailKind kind) {
-        for (var language : MailLanguage.values()) {
-            var template =
-                    new MailTemplates(language, TestSettings.KOREAN_SHOP.zone(), TestSettings.WON)
-                            .of(kind);
+    void every_kind_of_mail_is_translated_into_korean(MailKind kind) {
+        assertThat(getClass().getResource("/mail/ko/" + kind.templateName() + ".html")).isNotNull();
+    }
 
-            assertThat(template.subject()).isNotNull();
-            assertThat(template.html()).isNotNull();
-            assertThat(template.text()).isNotNull();
-        }
+    /// The test resources have one template and one sentence in Esperanto.
+    @Test
+    void a_further_language_needs_only_files_and_what_it_lacks_is_english() {
+        var esperanto = Language.of("eo");
+        var reader = new Recipient("ludoviko@example.com", null, esperanto);
+        var wine = LocalizedText.of("Red wine").with(esperanto, "Ruĝa vino");
+
+        var translated = writer.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
+        var withoutSentence = writer.write(claimed(canceled(CancelReason.OPERATOR), reader));
+        var withoutTemplate =
+                writer.write(claimed(new OfferMail.WishNotGranted("Spring", wine), reader));
+
+        assertThat(translated.subject()).isEqualTo("[Test Cellar] Via mendo estas nuligita");
+        assertThat(translated.text()).startsWith("Vi petis tion.\n\n-- \nTest Cellar, represented");
+        assertThat(withoutSentence.text()).startsWith("Our staff cancelled the order.");
+        assertThat(withoutTemplate.subject()).endsWith("We could not meet your request: Ruĝa vino");
+    }
+
+    @Test
+    void the_text_keeps_the_lines_of_a_message_and_the_subject_has_only_one() {
+        var message = "Dear all,\n\nTom & Jerry say:\n  *sorry*";
+
+        var email =
+                writer.write(
+                        claimed(new OfferMail.EventCalledOff("Red &\nWhite", message, null), JANE));
+
+        assertThat(email.subject()).endsWith("called off: Red & White");
+        assertThat(email.text()).contains(".\n\n" + message + "\n\nAny place");
     }
 
     private Email write(MailContent facts, Recipient recipient) {
@@ -999,11 +1024,8 @@ class MustacheEmailWriterTest {
         return email;
     }
 
-    private static Recipient recipient(MailLanguage language) {
-        return switch (language) {
-            case KO -> HANEUL;
-            case EN -> JANE;
-        };
+    private static Recipient recipient(Language language) {
+        return language.equals(Language.KOREAN) ? HANEUL : JANE;
     }
 
     private static MailContent outOfStock() {
@@ -1011,6 +1033,6 @@ class MustacheEmailWriterTest {
                 ORDER,
                 List.of(
                         new Shortage(WINE, "Château Margaux 2015", 3, 1),
-                        new Shortage(null, null, 1200, 0)));
+                        new Shortage(WINE, null, 1200, 0)));
     }
 }

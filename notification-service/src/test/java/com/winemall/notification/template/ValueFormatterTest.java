@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.Language;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.TimeOfDay;
-import com.winemall.notification.mail.MailLanguage;
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.TestSettings;
 import java.time.Instant;
@@ -18,9 +18,9 @@ class ValueFormatterTest {
     private static final ZoneId SEOUL = ZoneId.of("Asia/Seoul");
 
     private final ValueFormatter korean =
-            new ValueFormatter(MailLanguage.KO, SEOUL, TestSettings.WON);
+            new ValueFormatter(Language.KOREAN, SEOUL, TestSettings.WON);
     private final ValueFormatter english =
-            new ValueFormatter(MailLanguage.EN, SEOUL, TestSettings.WON);
+            new ValueFormatter(Language.ENGLISH, SEOUL, TestSettings.WON);
 
     @Test
     void money_has_thousands_separators() {
@@ -59,7 +59,7 @@ class ValueFormatterTest {
     @Test
     void another_zone_is_named_as_well() {
         var summer =
-                new ValueFormatter(MailLanguage.EN, ZoneId.of("Europe/Paris"), TestSettings.WON);
+                new ValueFormatter(Language.ENGLISH, ZoneId.of("Europe/Paris"), TestSettings.WON);
 
         assertThat(summer.format(Instant.parse("2026-07-01T10:00:00Z")))
                 .isEqualTo("Wednesday, 1 July 2026, 12:00 (Central European Summer Time)");
@@ -82,6 +82,6 @@ class ValueFormatterTest {
     void a_constant_without_a_sentence_is_not_shown_to_customers() {
         assertThatThrownBy(() -> english.format(MailStatus.SENT))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("no sentence for MailStatus.SENT in EN");
+                .hasMessage("no sentence for MailStatus.SENT");
     }
 }
