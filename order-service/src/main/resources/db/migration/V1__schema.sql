@@ -364,8 +364,7 @@ create table sale (
     deleted_at             timestamptz, -- the row stays, so that late replies find it
 
     -- Its allotment, with which the title of the wine arrives.
-    wine_title             text,
-    wine_title_ko          text,
+    wine_title             jsonb,      -- by language
     requests               integer     not null, -- how often it has asked for its units
     available              integer,    -- the units that there were when it last asked for too many
     grows_to               integer,    -- a larger quantity that was requested
@@ -532,14 +531,13 @@ create table holiday_plan (
     id         boolean     not null default true,
     closed_at  timestamptz,
     open_at    timestamptz,
-    message_ko text        not null,
-    message_en text        not null,
+    message    jsonb       not null, -- by language
     constraint holiday_plan_pkey primary key (id),
     constraint holiday_plan_is_one check (id),
     constraint holiday_plan_ends_later check (open_at > closed_at)
 );
 
-insert into holiday_plan (message_ko, message_en) values ('', '');
+insert into holiday_plan (message) values ('{}');
 
 -- Holidays that had begun when they were replaced or removed, with the time at which the shop really
 -- opened again.

@@ -5,12 +5,12 @@ import static com.winemall.gateway.FakeBackends.PRODUCTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Look;
 import com.winemall.settings.SavedSettings;
-import com.winemall.settings.Translations;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -42,11 +42,11 @@ class SettingsIT {
                 "/shop-pictures/" + LOGO,
                 _ -> Mono.just(Map.of("type", "image/png", "content", "bG9nbw==")));
         ORDERS.script(
-                "/shop-texts/TERMS/2026-12-20.1", _ -> Mono.just(new Translations("하나", "One")));
+                "/shop-texts/TERMS/2026-12-20.1", _ -> Mono.just(new LocalizedText("하나", "One")));
         assertThat(client.get(Look.PICTURES + LOGO).body()).isEqualTo("logo");
         var terms =
                 new LegalText(
-                        "2026-12-20.2", List.of("2026-12-20.1"), new Translations("둘", "Two"));
+                        "2026-12-20.2", List.of("2026-12-20.1"), new LocalizedText("둘", "Two"));
 
         ORDERS.stop();
         try {

@@ -1,9 +1,12 @@
 package com.winemall.gateway.overload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.springframework.web.util.HtmlUtils.htmlEscape;
 
 import com.winemall.gateway.authentication.PublicPaths;
 import com.winemall.gateway.problem.ProblemWriter;
+import com.winemall.settings.Languages;
+import com.winemall.settings.Messages;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
@@ -43,18 +47,19 @@ class LoadShedding implements WebFilter {
 
     private static final int RELOAD_TIMES = 5;
 
-    private static final byte[] BUSY_PAGE =
+    private static final Messages TEXTS = Messages.named("gateway");
+
+/// The page has all languages, so that a refusal costs no work.
+private static final byte[] BUSY_PAGE =
             """
             <!doctype html>
             <meta charset="utf-8" />
             <meta name="viewport" content="width=device-width, initial-scale=1" />
             <meta name="color-scheme" content="light dark" />
             <link rel="icon" href="data:," />
-            <title>잠시만 기다려 주세요 · One moment, please</title>
-            <p lang="ko">지금 접속이 많습니다. 몇 초 뒤에 이 페이지가 자동으로 열립니다.</p>
-            <p lang="en">The shop is very busy. This page will open by itself in a few seconds.</p>
-            """
-                    .getBytes(UTF_8);
+            <title>%s</title>
+            %s
+            """.formatted(htmlEscape(TEXTS.forUnknownReader("busy.title"), UTF_8.name()), busyParagraphs()).getBytes(UTF_8);
 
     private final Load load;
     private final ProblemWriter problems;
@@ -142,5 +147,9 @@ class LoadShedding implements WebFilter {
         headers.set(HttpHeaders.RETRY_AFTER, seconds);
         headers.set("Refresh", seconds);
         return response.writeWith(Mono.just(response.bufferFactory().wrap(BUSY_PAGE)));
+    }
+
+private static String busyParagraphs() {
+        return Languages.all().stream().map(it -> "<p lang=\"%s\">%s</p>".formatted(it, htmlEscape(TEXTS.get(it, "busy.text"), UTF_8.name()))).collect(Collectors.joining("\n"));
     }
 }

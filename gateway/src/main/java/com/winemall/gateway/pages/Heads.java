@@ -1,23 +1,22 @@
 package com.winemall.gateway.pages;
 
+import com.winemall.contracts.Language;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Look;
-import java.io.IOException;
+import com.winemall.settings.Messages;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.springframework.core.io.ClassPathResource;
+import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.util.UriComponentsBuilder;
 import reactor.core.publisher.Mono;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,33 +31,21 @@ class Heads {
 
     private static final String SCHEMA = "https://schema.org";
     private static final int DESCRIPTION_MAX = 200;
-    private static final DateTimeFormatter KOREAN_DATE =
-            DateTimeFormatter.ofPattern("M월 d일 (E) HH:mm", Locale.KOREAN);
-    private static final DateTimeFormatter ENGLISH_DATE =
-            DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.ENGLISH);
+    private static final Messages TEXTS = Messages.named("gateway");
+
+    /// The keys of the titles and descriptions, by the paths of the pages.
+    private static final Map<String, String> KEYS = new TreeMap<>(Map.ofEntries(Map.entry("/", "wines"), Map.entry(WINE, "wine"), Map.entry("/events", "releases"), Map.entry(RELEASE, "release"), Map.entry("/first-come", "firstCome"), Map.entry("/terms", "terms"), Map.entry("/privacy", "privacy")));
 
     private final Catalogue catalogue;
     private final CurrentSettings settings;
 
-    /// The titles and descriptions by path. In those for wines and releases, `%s` stands for the
-    /// name of the wine.
-    private final Map<String, Text> korean = read("ko");
-
-    private final Map<String, Text> english = read("en");
-
-    Heads(Catalogue catalogue, CurrentSettings settings) throws IOException {
+    Heads(Catalogue catalogue, CurrentSettings settings) {
         this.catalogue = catalogue;
         this.settings = settings;
     }
 
-    private static Map<String, Text> read(String language) throws IOException {
-        var file = new ClassPathResource("heads/" + language + ".json");
-        return JsonMapper.shared()
-                .readValue(file.getContentAsByteArray(), new TypeReference<Map<String, Text>>() {});
-    }
-
-    private boolean isKorean() {
-        return settings.get().law().isKorean();
+    private Language language() {
+        return settings.get().law().language();
     }
 
     private Look look() {
@@ -78,7 +65,7 @@ class Heads {
 
     /// The paths of the pages that search engines may list.
     Set<String> listed() {
-        return english.keySet();
+        return KEYS.keySet();
     }
 
     /// Returns the tags for the page's head, or empty if the page is about a wine or a release that
@@ -86,8 +73,7 @@ class Heads {
     ///
     /// @param page a path of `paths.json`
     Mono<String> html(String page, ServerRequest request) {
-        var text = (isKorean() ? korean : english).get(page);
-        if (text == null || (page.contains("{") && !isOpenToAll())) {
+        var key = KEYS.get(page); if (key == null || (page.contains("{") && !isOpenToAll())) {
             return Mono.just(unlisted());
         }
         var url = absolute(request, request.path());
@@ -99,7 +85,7 @@ class Heads {
                                     .flatMap(wine ->
                                             bestOffer(wine)
                                                     .map(offer ->
-                                                            head(text, url, wine, offer, "")));
+                                                            head(key, url, wine, offer, "")));
                     case RELEASE ->
                             catalogue
                                     .release(request.pathVariable("id"))
@@ -108,12 +94,11 @@ class Heads {
                                                     .wine(release.path("productId").asString())
                                                     .map(wine ->
                                                             head(
-                                                                    text,
-                                                                    url,
+                                                                    key, url,
                                                                     wine,
                                                                     offer(wine, release),
                                                                     dateAndPrice(wine, release))));
-                    default -> Mono.just(head(page, text, url));
+                    default -> Mono.just(head(page, key, url));
                 };
         // Catalogue has logged the cause of an error. The document is served anyway, and its script
         // then asks the service itself.
@@ -130,19 +115,19 @@ class Heads {
 
     /// A link to a page that is not about a wine shows the merchant's picture, or else the logo.
     /// The merchant's lines describe the first page.
-    private Head head(String page, Text text, URI url) {
+    private Head head(String page, String key, URI url) {
         var look = look();
         var intro = look.intro();
         var description =
                 intro != null && page.equals("/")
-                        ? shortened(isKorean() ? intro.ko() : intro.en())
-                        : text.description();
+                        ? shortened(intro.in(language()))
+                        : TEXTS.get(language(), key + ".description");
         var picture =
                 Optional.ofNullable(look.picturePath())
                         .or(() -> Optional.ofNullable(look.logoPath()))
                         .orElse(ANY_BOTTLE);
         return new Head(
-                text.title(),
+                TEXTS.get(language(), key + ".title"),
                 description,
                 look,
                 url.toString(),
@@ -151,11 +136,11 @@ class Heads {
     }
 
     /// @param lead the beginning of the description
-    private Head head(Text text, URI url, JsonNode wine, ObjectNode offer, String lead) {
-        var name = name(wine);
+    private Head head(String key, URI url, JsonNode wine, ObjectNode offer, String lead) {
+        var name = inLanguage(wine, "title");
         var description = inLanguage(wine, "description");
         if (description.isBlank()) {
-            description = text.description().formatted(name);
+            description = TEXTS.get(language(), key + ".description", name);
         }
         var picture = url.resolve(picture(wine)).toString();
         var product = JsonMapper.shared().createObjectNode();
@@ -165,7 +150,7 @@ class Heads {
         product.putObject("brand").put("@type", "Brand").put("name", inLanguage(wine, "producer"));
         product.set("offers", offer.put("url", url.toString()));
         return new Head(
-                text.title().formatted(name),
+                TEXTS.get(language(), key + ".title", name),
                 shortened(lead + description),
                 look(),
                 url.toString(),
@@ -183,7 +168,7 @@ class Heads {
     /// with the date and the price, and does not say whether the release is open.
     private String dateAndPrice(JsonNode wine, JsonNode release) {
         var shop = settings.get();
-        var format = isKorean() ? KOREAN_DATE : ENGLISH_DATE;
+        var format = TEXTS.datePattern(language(), "release.date");
         var start = Instant.parse(release.path("startsAt").asString()).atZone(shop.zone());
         return "%s · %s · "
                 .formatted(
@@ -239,15 +224,8 @@ class Heads {
         return wine.path("forSale").asBoolean(true);
     }
 
-    /// An earlier version of product-service sends no title.
-    private String name(JsonNode wine) {
-        return inLanguage(wine, wine.has("title") ? "title" : "name");
-    }
-
     private String inLanguage(JsonNode wine, String field) {
-        var text = textOr(wine, field, "");
-        return isKorean() ? textOr(wine, field + "Ko", text) : text;
-    }
+        return textOr(wine, language().field(field), textOr(wine, field, ""));}
 
     private static String textOr(JsonNode wine, String field, String otherwise) {
         return wine.hasNonNull(field) ? wine.path(field).asString() : otherwise;
@@ -260,5 +238,5 @@ class Heads {
                 : line.substring(0, line.offsetByCodePoints(0, DESCRIPTION_MAX - 1)) + "…";
     }
 
-    private record Text(String title, String description) {}
+    
 }

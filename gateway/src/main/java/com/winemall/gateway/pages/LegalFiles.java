@@ -2,8 +2,10 @@ package com.winemall.gateway.pages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.InvalidSetting;
-import com.winemall.settings.Translations;
+import com.winemall.settings.Languages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,31 +22,27 @@ import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.Resource;
 
 /// The versions of a text from before the first one that was published in the console. Each version
-/// is two files, such as `terms-2026-12-20.ko.txt` and `terms-2026-12-20.en.txt`. The last one by
-/// name is the newest.
-record LegalFiles(NavigableMap<String, Translations> versions) {
+/// has a file for each language, such as `terms-2026-12-20.en.txt`. The last one by name is the
+/// newest.
+record LegalFiles(NavigableMap<String, LocalizedText> versions) {
 
     private static final String SETTING = "winemall.shop.texts";
     private static final String TEMPLATE = "template";
 
     /// @param name `terms` or `privacy`
     /// @param directory null for the template that comes with the gateway
-    /// @throws InvalidSetting if there is no version, or a translation is missing
+    /// @throws InvalidSetting if there is no version, or a version lacks its English text
     static LegalFiles read(String name, @Nullable Path directory) {
         Function<String, Resource> files =
                 directory == null
                         ? file -> new ClassPathResource("legal/" + file)
                         : file -> new FileSystemResource(directory.resolve(file));
-        var versions = new TreeMap<String, Translations>();
+        var versions = new TreeMap<String, LocalizedText>();
         for (var version : directory == null ? List.of(TEMPLATE) : versions(name, directory)) {
             var prefix = name + "-" + version;
-            versions.put(
-                    version,
-                    new Translations(
-                            text(files, prefix + ".ko.txt"), text(files, prefix + ".en.txt")));
-        }
+            versions.put(version, Languages.text(language -> text(files, prefix, language)));}
         if (versions.isEmpty()) {
-            throw missing(name + "-….ko.txt");
+            throw missing(name + "-….en.txt");
         }
         return new LegalFiles(versions);
     }
@@ -54,7 +52,7 @@ record LegalFiles(NavigableMap<String, Translations> versions) {
     }
 
     private static List<String> versions(String name, Path directory) {
-        var pattern = Pattern.compile(name + "-([0-9A-Za-z.-]{1,40})\\.(?:ko|en)\\.txt");
+        var pattern = Pattern.compile(name + "-([0-9A-Za-z.-]{1,40})\\.[a-z]{2,3}(?:-[A-Z]{2})?\\.txt");
         try (var files = Files.list(directory)) {
             return files.map(file -> pattern.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
@@ -66,12 +64,16 @@ record LegalFiles(NavigableMap<String, Translations> versions) {
         }
     }
 
-    private static String text(Function<String, Resource> files, String name) {
+    private static String text(Function<String, Resource> files, String prefix, Language language) {
+        var name = prefix + "." + language.code() + ".txt";
         var file = files.apply(name);
         if (!file.exists()) {
-            throw missing(name);
+            if (language.equals(Language.ENGLISH)) {
+                throw missing(name);
+            }
+            return text(files, prefix, Language.ENGLISH);
         }
-        try {
+try {
             return file.getContentAsString(UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -80,6 +82,6 @@ record LegalFiles(NavigableMap<String, Translations> versions) {
 
     private static InvalidSetting missing(String file) {
         return new InvalidSetting(
-                SETTING, "has no " + file, "Add the text, in Korean and in English");
+                SETTING, "has no " + file, "Add the text, at least in English");
     }
 }

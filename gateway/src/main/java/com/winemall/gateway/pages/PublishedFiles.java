@@ -2,13 +2,13 @@ package com.winemall.gateway.pages;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.gateway.ratelimit.Budget;
 import com.winemall.gateway.ratelimit.Budgets;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
-import com.winemall.settings.Translations;
 import java.time.Duration;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
@@ -58,8 +58,8 @@ class PublishedFiles {
 
     /// @param section `TERMS` or `PRIVACY`
     /// @param version one that the settings list
-    Mono<Translations> text(String section, String version) {
-        return get("/shop-texts/" + section + "/" + version, Translations.class);
+    Mono<LocalizedText> text(String section, String version) {
+        return get("/shop-texts/" + section + "/" + version, LocalizedText.class);
     }
 
     private <T> Mono<T> get(String path, Class<T> type) {

@@ -1,9 +1,9 @@
 package com.winemall.gateway.pages;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.Look;
-import com.winemall.settings.Translations;
 import com.winemall.settings.Trial;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
@@ -127,5 +127,5 @@ class ShopController {
     }
 
     /// @param versions newest first
-    record LegalTextView(String version, List<String> versions, Translations text) {}
+    record LegalTextView(String version, List<String> versions, LocalizedText text) {}
 }

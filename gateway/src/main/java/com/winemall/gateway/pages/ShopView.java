@@ -1,8 +1,8 @@
 package com.winemall.gateway.pages;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Translations;
 import com.winemall.settings.Trial;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ record ShopView(
         @Nullable String logo,
         @Nullable String accent,
         @Nullable Map<String, String> colours,
-        @Nullable Translations intro,
+        @Nullable LocalizedText intro,
         @Nullable String picture,
         boolean open,
         String zone) {

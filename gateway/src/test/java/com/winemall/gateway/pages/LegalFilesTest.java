@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.settings.InvalidSetting;
-import com.winemall.settings.Translations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,18 +25,28 @@ class LegalFilesTest {
         assertThat(terms.current()).isEqualTo("2026-12-20");
         assertThat(terms.versions())
                 .containsOnlyKeys("2026-03-01", "2026-12-20")
-                .containsEntry(
-                        "2026-03-01",
-                        new Translations("terms-2026-03-01.ko.txt", "terms-2026-03-01.en.txt"));
-    }
+                ;
+var earlier = terms.versions().get("2026-03-01");
+assertThat(earlier.en()).isEqualTo("terms-2026-03-01.en.txt");
+assertThat(earlier.ko()).isEqualTo("terms-2026-03-01.ko.txt");
+}
+
+@Test
+void the_english_text_stands_in_for_a_missing_translation() throws IOException {
+write("terms-1.en.txt");
+
+var text = LegalFiles.read("terms", directory).versions().get("1");
+
+assertThat(text.byCode()).containsEntry("ko", "terms-1.en.txt");
+}
 
     @Test
-    void a_missing_text_or_translation_is_named() throws IOException {
+    void a_missing_english_text_is_named() throws IOException {
         write("privacy-2027-01-01.ko.txt");
 
         assertThatThrownBy(() -> LegalFiles.read("terms", directory))
                 .isInstanceOf(InvalidSetting.class)
-                .hasMessage("winemall.shop.texts has no terms-….ko.txt");
+                .hasMessage("winemall.shop.texts has no terms-….en.txt");
         assertThatThrownBy(() -> LegalFiles.read("privacy", directory))
                 .isInstanceOf(InvalidSetting.class)
                 .hasMessage("winemall.shop.texts has no privacy-2027-01-01.en.txt");

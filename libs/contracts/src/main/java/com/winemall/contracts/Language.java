@@ -35,6 +35,12 @@ public record Language(@JsonValue String code) {
         return Locale.forLanguageTag(code);
     }
 
+    /// Returns what the HTTP API calls a wine's field in this language: `name`, `nameKo` or
+    /// `namePtBR`.
+    public String field(String name) {
+        return equals(ENGLISH) ? name : name + Character.toUpperCase(code.charAt(0)) + code.substring(1).replace("-", "");
+    }
+
     @Override
     public String toString() {
         return code;

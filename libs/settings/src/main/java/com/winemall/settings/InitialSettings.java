@@ -1,5 +1,6 @@
 package com.winemall.settings;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.PickupOffer.PickupStore;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -63,7 +65,7 @@ public final class InitialSettings {
                         fulfilment.deliveryFreeFrom(),
                         fulfilment.countries()),
                 new PickupOffer(
-                        fulfilment.pickup(), fulfilment.collectWithin(), fulfilment.stores()),
+                        fulfilment.pickup(), fulfilment.collectWithin(), fulfilment.stores().stream().map(Store::store).toList()),
                 new Vat(shop.vatPercent()),
                 new TimesToPay(times.paymentWindow(), times.reservationWindow()),
                 new CustomerLimits(
@@ -103,7 +105,7 @@ public final class InitialSettings {
             @DefaultValue("false") boolean pickup,
             @DefaultValue("true") boolean delivery,
             @DefaultValue("14d") Duration collectWithin,
-            @DefaultValue List<PickupStore> stores,
+            @DefaultValue List<Store> stores,
             @DefaultValue("0") long deliveryCost,
             @Nullable Long deliveryFreeFrom,
             @DefaultValue List<String> countries) {
@@ -122,6 +124,19 @@ public final class InitialSettings {
                         "Add one, or set winemall.fulfilment.pickup to false");
             }
             requireAtLeast(0, deliveryCost, "winemall.fulfilment.delivery-cost");
+        }
+    }
+
+    /// Each text is given by the codes of its languages.
+    record Store(UUID id, @DefaultValue Map<String, String> name, @DefaultValue Map<String, String> address, @DefaultValue Map<String, String> hours, String licence, boolean closed) {
+
+        PickupStore store() {
+            return new PickupStore(id, text("name", name), text("address", address), text("hours", hours), licence, closed);
+        }
+
+        private static LocalizedText text(String field, Map<String, String> byCode) {
+            InvalidSetting.require("winemall.fulfilment.stores[]." + field + ".en", byCode.get("en"), "Give each text of a store at least in English");
+            return Languages.text(LocalizedText.ofCodes(byCode)::in);
         }
     }
 

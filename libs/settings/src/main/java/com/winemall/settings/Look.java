@@ -1,5 +1,6 @@
 package com.winemall.settings;
 
+import com.winemall.contracts.LocalizedText;
 import org.jspecify.annotations.Nullable;
 
 /// How the shop presents itself.
@@ -13,7 +14,7 @@ public record Look(
         String name,
         @Nullable String logo,
         @Nullable String accent,
-        @Nullable Translations intro,
+        @Nullable LocalizedText intro,
         @Nullable String picture)
         implements Section {
 

@@ -1,5 +1,7 @@
 package com.winemall.settings;
 
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import java.time.format.DateTimeFormatter;
@@ -43,6 +45,11 @@ public final class Messages {
 
     public LocalizedText inAllLanguages(String key, Object... arguments) {
         return Languages.text(language -> get(language, key, arguments));
+    }
+
+    /// Joins the text in all languages, for a reader whose language the service does not know.
+    public String forUnknownReader(String key) {
+        return Languages.all().stream().map(language -> get(language, key)).distinct().collect(Collectors.joining(" / "));
     }
 
     public boolean has(String key) {

@@ -1,5 +1,6 @@
 package com.winemall.settings;
 
+import com.winemall.contracts.LocalizedText;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -16,9 +17,9 @@ public record PickupOffer(boolean offered, Duration collectWithin, List<PickupSt
     ///   over.
     public record PickupStore(
             UUID id,
-            Translations name,
-            Translations address,
-            Translations hours,
+            LocalizedText name,
+            LocalizedText address,
+            LocalizedText hours,
             String licence,
             boolean closed) {}
 }

@@ -3,6 +3,7 @@ package com.winemall.order.settings;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.InitialSettings;
 import com.winemall.settings.LegalText;
+import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
 import java.util.EnumSet;
 import java.util.Set;
@@ -27,12 +28,9 @@ enum OpeningGap {
     /// No order was paid. In a live shop, test payments from an earlier trial do not count.
     TRIAL_ORDER;
 
-    /// Both templates of the gateway begin with these words.
-    private static final String TEMPLATE_EN = "TEMPLATE.";
+    private static final Messages TEXTS = Messages.named("orders");
 
-    private static final String TEMPLATE_KO = "견본.";
-
-    /// @param decided the sections whose values the merchant has chosen
+/// @param decided the sections whose values the merchant has chosen
     static Set<OpeningGap> in(ShopSettings shop, Set<SectionName> decided, boolean hasPaidOrder) {
         var gaps = EnumSet.noneOf(OpeningGap.class);
         for (var gap : values()) {
@@ -64,7 +62,5 @@ enum OpeningGap {
 
     private static boolean isTemplate(@Nullable LegalText published) {
         return published != null
-                && (published.text().en().startsWith(TEMPLATE_EN)
-                        || published.text().ko().startsWith(TEMPLATE_KO));
-    }
+                && published.text().byLanguage().entrySet().stream().anyMatch(text -> text.getValue().startsWith(TEXTS.get(text.getKey(), "legal.templateMark")));}
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.settings;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.order.settings.SettingsForms.AgeForm;
 import com.winemall.order.settings.SettingsForms.DeliveryForm;
 import com.winemall.order.settings.SettingsForms.Edit;
@@ -16,7 +17,6 @@ import com.winemall.order.settings.SettingsHistory.SettingsChange;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Translations;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -168,7 +168,7 @@ class SettingsController {
 
     /// Gateways read earlier versions here. The path has no route from outside.
     @GetMapping("/shop-texts/{section}/{version}")
-    Translations text(@PathVariable SectionName section, @PathVariable String version) {
+    LocalizedText text(@PathVariable SectionName section, @PathVariable String version) {
         return history.text(section, version)
                 .orElseThrow(() ->
                         new ProblemException(

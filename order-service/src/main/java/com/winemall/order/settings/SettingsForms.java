@@ -1,5 +1,6 @@
 package com.winemall.order.settings;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
 import com.winemall.settings.CustomerLimits;
@@ -12,9 +13,10 @@ import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.TimesToPay;
-import com.winemall.settings.Translations;
 import com.winemall.settings.Vat;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.TextForm;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;
@@ -33,6 +35,7 @@ import java.time.ZoneId;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +78,7 @@ final class SettingsForms {
                     name.strip(),
                     logo,
                     accent == null ? null : accent.toLowerCase(Locale.ROOT),
-                    intro == null ? null : intro.translations(),
+                    intro == null ? null : intro.text(),
                     picture);
         }
     }
@@ -134,11 +137,11 @@ final class SettingsForms {
 
     /// Paragraphs are separated by an empty line, and a line that begins with `# ` is a heading.
     record LegalTextForm(
-            @NotBlank @Size(max = 40_000) String ko, @NotBlank @Size(max = 60_000) String en) {
+            @NotBlank @Size(max = 40_000) String ko, @NotBlank @Size(max = 60_000) String en, @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 60_000) String> others) implements TextForm {
 
         /// Returns the next version, or the last one if the wording is the same.
         LegalText after(@Nullable LegalText last, LocalDate today) {
-            var text = new Translations(ko.strip(), en.strip());
+            var text = text();
             if (last != null && last.text().equals(text)) {
                 return last;
             }
@@ -192,9 +195,9 @@ final class SettingsForms {
         PickupStore store() {
             return new PickupStore(
                     id,
-                    name.translations(),
-                    address.translations(),
-                    hours.translations(),
+                    name.text(),
+                    address.text(),
+                    hours.text(),
                     licence.strip(),
                     closed);
         }
@@ -237,14 +240,9 @@ final class SettingsForms {
         }
     }
 
-    record ShortText(@NotBlank @Size(max = 400) String ko, @NotBlank @Size(max = 400) String en) {
+    record ShortText(@NotBlank @Size(max = 400) String ko, @NotBlank @Size(max = 400) String en, @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 400) String> others) implements TextForm {}
 
-        Translations translations() {
-            return new Translations(ko.strip(), en.strip());
-        }
-    }
-
-    private static String requireCountry(String field, String code) {
+private static String requireCountry(String field, String code) {
         if (!Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2).contains(code)) {
             throw ProblemException.invalid(field, "must be a country in two capital letters: KR");
         }

@@ -4,7 +4,7 @@ import static com.winemall.starter.jdbc.Rows.instant;
 import static com.winemall.starter.jdbc.Rows.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.Translations;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -104,7 +104,7 @@ select exists (select 1 from settings_change
     }
 
     /// Returns the wording of a published version of the terms or the privacy policy.
-    Optional<Translations> text(SectionName section, String version) {
+    Optional<LocalizedText> text(SectionName section, String version) {
         return jdbc.sql(
                         """
                         select value_after -> 'text' from settings_change
@@ -112,7 +112,7 @@ select exists (select 1 from settings_change
                         """)
                 .param("section", section.name())
                 .param("version", version)
-                .query((row, _) -> JSON.readValue(row.getString(1), Translations.class))
+                .query((row, _) -> JSON.readValue(row.getString(1), LocalizedText.class))
                 .optional();
     }
 

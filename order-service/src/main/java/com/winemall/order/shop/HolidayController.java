@@ -1,8 +1,9 @@
 package com.winemall.order.shop;
 
-import com.winemall.contracts.LocalizedText;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.TextForm;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.security.SecurityRequirements;
@@ -15,6 +16,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,8 +70,7 @@ class HolidayController {
         if (!until.isAfter(from)) {
             throw ProblemException.invalid("until", "must be in the future, and after from");
         }
-        var message = new LocalizedText(body.message().ko().strip(), body.message().en().strip());
-        holidays.set(new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, message));
+        holidays.set(new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, body.message().text()));
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("from", from)
@@ -100,5 +101,5 @@ class HolidayController {
 
     @Schema(name = "ClosureMessage")
     record HolidayMessage(
-            @NotBlank @Size(max = 300) String ko, @NotBlank @Size(max = 300) String en) {}
+            @NotBlank @Size(max = 300) String ko, @NotBlank @Size(max = 300) String en, @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 300) String> others) implements TextForm {}
 }

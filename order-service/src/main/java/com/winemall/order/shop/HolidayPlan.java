@@ -4,6 +4,9 @@ import com.winemall.contracts.LocalizedText;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.time.Instant;
+import java.util.Map;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
 /// The one row that has the present or the next holiday. It always exists, so that two operators
@@ -19,22 +22,21 @@ public final class HolidayPlan {
 
     private @Nullable Instant closedAt;
     private @Nullable Instant openAt;
-    private String messageKo = "";
-    private String messageEn = "";
+    
+@JdbcTypeCode(SqlTypes.JSON)
+private Map<String, String> message = Map.of();
 
-    /// Returns null if no holiday is planned.
+/// Returns null if no holiday is planned.
     @Nullable Holiday holiday() {
         return closedAt == null || openAt == null
                 ? null
-                : new Holiday(closedAt, openAt, new LocalizedText(messageKo, messageEn));
+                : new Holiday(closedAt, openAt, LocalizedText.ofCodes(message));
     }
 
     void set(Holiday holiday) {
         closedAt = holiday.from();
         openAt = holiday.until();
-        messageKo = holiday.message().ko();
-        messageEn = holiday.message().en();
-    }
+        message = holiday.message().byCode();}
 
     void clear() {
         closedAt = null;

@@ -7,6 +7,7 @@ import static com.winemall.order.settings.SectionName.REGION;
 import static com.winemall.order.settings.SectionName.TERMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
 import com.winemall.settings.InitialSettings;
@@ -14,7 +15,6 @@ import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Translations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +72,6 @@ class OpeningGapTest {
     }
 
     private static LegalText text(String ko, String en) {
-        return new LegalText("2026-12-27.1", List.of(), new Translations(ko, en));
+        return new LegalText("2026-12-27.1", List.of(), new LocalizedText(ko, en));
     }
 }

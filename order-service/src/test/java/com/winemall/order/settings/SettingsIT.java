@@ -5,12 +5,15 @@ import static com.winemall.order.Concurrently.inBackground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.settings.Languages;
 import com.winemall.starter.settings.SettingsCopy;
 import com.winemall.test.TestTopic;
 import java.awt.image.BufferedImage;
@@ -29,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.json.JsonMapper;
 
 @OrderServiceTest
 @Tag("slow")
@@ -77,6 +81,17 @@ class SettingsIT {
         assertThat(change.text("/content/0/changedBy")).isEqualTo(shop.admin.id().toString());
         assertThat(change.number("/content/0/before/cost")).isEqualTo(3_000);
         assertThat(change.number("/content/0/after/cost")).isEqualTo(4_500);
+    }
+
+    @Test
+    void a_text_is_kept_in_each_language_of_the_shop_and_in_no_other() {
+        var intro = Languages.text(language -> "Welcome, in " + language);
+        var latin = Language.of("la");
+
+        save("look", introducedBy(intro.with(latin, "Salve"))).expect(200);
+
+        assertThat(copy.get().look().intro()).isEqualTo(intro);
+        save("look", introducedBy(intro.with(latin, "a".repeat(401)))).expect(400);
     }
 
     @Test
@@ -282,5 +297,9 @@ class SettingsIT {
         var text = "{\"ko\":\"대구\",\"en\":\"Daegu\"}";
         return "{\"id\":\"%s\",\"name\":%s,\"address\":%s,\"hours\":%s,\"licence\":\"1\",\"closed\":%s}"
                 .formatted(id, text, text, text, closed);
+    }
+
+private static String introducedBy(LocalizedText intro) {
+        return "{\"name\":\"Cave\",\"intro\":%s}".formatted(JsonMapper.shared().writeValueAsString(intro));
     }
 }

@@ -120,7 +120,7 @@ class HolidayIT {
     @Test
     void a_holiday_that_another_instance_has_set_applies_here() {
         jdbc.sql(
-                        "update holiday_plan set closed_at = now(), open_at = now() + interval '1 day', message_ko = '휴무', message_en = 'Away'")
+                        "update holiday_plan set closed_at = now(), open_at = now() + interval '1 day', message = jsonb_build_object('ko', '휴무', 'en', 'Away')")
                 .update();
         jdbc.sql("notify holiday_changed, 'changed'").update();
 

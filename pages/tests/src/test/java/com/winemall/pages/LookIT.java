@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Look;
 import com.winemall.settings.Opening;
-import com.winemall.settings.Translations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -40,7 +40,7 @@ class LookIT {
                     "Léon & Fils",
                     "logo.png",
                     "#ffd700",
-                    new Translations(
+                    new LocalizedText(
                             "부르고뉴의 작은 도멘을 소개합니다.", "Small growers from Burgundy.\nSince 1921."),
                     "cellar.png");
 

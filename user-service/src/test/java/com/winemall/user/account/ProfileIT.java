@@ -192,7 +192,7 @@ class ProfileIT {
                 "nickname | {`nickname`:`B`}",
                 "name | {`name`:``}",
                 "name | {`name`:`a\\nb`}",
-                "locale | {`locale`:`de`}",
+                "locale | {`locale`:`la`}",
                 "password | {`password`:`short`,`currentPassword`:`x`}",
                 "currentPassword | {`password`:`a new password`}",
                 "currentPassword | {`password`:`a new password`,`currentPassword`:``}",

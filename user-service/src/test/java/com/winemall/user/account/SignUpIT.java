@@ -270,7 +270,7 @@ class SignUpIT {
                 "name | {`email`:`a@b.kr`,`password`:`long enough`,`name`:`a\\u0000b`}",
                 "name | {`email`:`a@b.kr`,`password`:`long enough`,`name`:`a\\ud800b`}",
                 "name | {`email`:`a@b.kr`,`password`:`long enough`,`name`:7}",
-                "locale | {`email`:`a@b.kr`,`password`:`long enough`,`name`:`A`,`locale`:`fr`}",
+                "locale | {`email`:`a@b.kr`,`password`:`long enough`,`name`:`A`,`locale`:`la`}",
                 "locale | {`email`:`a@b.kr`,`password`:`long enough`,`name`:`A`,`locale`:`KOREAN`}",
                 "locale | {`email`:`a@b.kr`,`password`:`long enough`,`name`:`A`,`locale`:0}",
                 "body | {`email`:`a@b.kr`",

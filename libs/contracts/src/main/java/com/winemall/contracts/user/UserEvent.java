@@ -22,7 +22,7 @@ public sealed interface UserEvent extends Message {
 
     /// A member registered.
     ///
-    /// @param locale `ko` or `en`: language of the member's e-mails
+    /// @param locale a code such as `ko` or `en`: language of the member's e-mails
     /// @param membership absent from services of the version before
     @WireName("CustomerRegistered")
     record CustomerRegistered(

@@ -52,7 +52,10 @@ public class OpenApiAutoConfiguration {
         return new RecordSchemas();
     }
 
-    /// `OrderController.place` becomes `orderPlace`, with the tag `Order`. Generated clients name
+    @Bean
+ModelConverter languageSchemas() { return new LanguageSchemas(); }
+
+/// `OrderController.place` becomes `orderPlace`, with the tag `Order`. Generated clients name
     /// their methods and classes after these; springdoc's own ids are numbered, and change when
     /// another method is added. A controller that was renamed keeps its earlier name in a [Tag].
     @Bean

@@ -1,14 +1,15 @@
 package com.winemall.orchestrator.saga.web;
 
+import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
 import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
@@ -57,13 +58,9 @@ class TimelineController {
     }
 
     /// The member's own language, else the language of the browser, else that of the shop.
-    private static Locale language(Jwt token, HttpServletRequest request) {
+    private static Language language(Jwt token, HttpServletRequest request) {
         var ofMember = token.getClaimAsString("locale");
-        if (ofMember != null) {
-            return Locale.forLanguageTag(ofMember);
-        }
-        return request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) == null
-                ? Locale.KOREAN
-                : request.getLocale();
+        var wanted = ofMember == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : ofMember;
+        return Languages.preferred(wanted, Languages.all()).orElse(Languages.DEFAULT);
     }
 }

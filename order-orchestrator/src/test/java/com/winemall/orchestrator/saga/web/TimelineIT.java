@@ -20,6 +20,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -62,7 +63,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
@@ -101,8 +101,7 @@ class TimelineIT {
             told("APPLY_COUPON", "ENDED", "You can use your coupon again.");
 
     private static final TimelineTexts ENGLISH =
-            new TimelineTexts(
-                    Locale.ENGLISH,
+            new TimelineTexts(Language.ENGLISH,
                     ZoneId.of("Asia/Seoul"),
                     new ShopCurrency(Currency.getInstance("KRW")));
 
@@ -618,7 +617,8 @@ class TimelineIT {
         "ko, en, 주문을 접수했습니다. 곧 재고를 확인합니다.",
         ", en, 'Order received. Next, we will check the stock.'",
         ", 'ko-KR,ko;q=0.9,en;q=0.8', 주문을 접수했습니다. 곧 재고를 확인합니다.",
-        ", , 주문을 접수했습니다. 곧 재고를 확인합니다."
+        ", la, 주문을 접수했습니다. 곧 재고를 확인합니다.",
+", , 주문을 접수했습니다. 곧 재고를 확인합니다."
     })
     void the_language_is_the_members_or_the_browsers_or_the_shops(
             @Nullable String ofMember, @Nullable String ofBrowser, String sentence) {

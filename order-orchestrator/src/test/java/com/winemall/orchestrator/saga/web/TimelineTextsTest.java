@@ -4,25 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.Language;
 import com.winemall.settings.ShopCurrency;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
-import java.util.Locale;
-import java.util.ResourceBundle;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TimelineTextsTest {
 
     private static final ZoneId SEOUL = ZoneId.of("Asia/Seoul");
     private static final ShopCurrency WON = new ShopCurrency(Currency.getInstance("KRW"));
 
-    private final TimelineTexts english = new TimelineTexts(Locale.UK, SEOUL, WON);
-    private final TimelineTexts korean = new TimelineTexts(Locale.KOREA, SEOUL, WON);
+    private final TimelineTexts english = new TimelineTexts(Language.ENGLISH, SEOUL, WON);
+    private final TimelineTexts korean = new TimelineTexts(Language.KOREAN, SEOUL, WON);
 
     @Test
     void a_time_is_in_the_zone_of_the_shop_and_has_a_date_only_if_it_is_another_day() {
@@ -34,12 +32,6 @@ class TimelineTextsTest {
         assertThat(english.time(tomorrow, now)).isEqualTo("2 March, 00:05 KST");
         assertThat(korean.time(today, now)).isEqualTo("오후 11:05");
         assertThat(korean.time(tomorrow, now)).isEqualTo("3월 2일 오전 12:05");
-    }
-
-    @Test
-    void other_languages_get_korean() {
-        assertThat(new TimelineTexts(Locale.FRENCH, SEOUL, WON).sentence("order.canceled"))
-                .isEqualTo(korean.sentence("order.canceled"));
     }
 
     @Test
@@ -66,14 +58,4 @@ class TimelineTextsTest {
         assertThat(korean.sentence("coupon." + problem)).endsWith(".");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "ko"})
-    void both_languages_have_the_same_sentences(String language) {
-        var bundle = getClass().getPackageName() + ".timeline";
-        var keys = ResourceBundle.getBundle(bundle, Locale.of(language)).keySet();
-
-        assertThat(keys)
-                .isEqualTo(ResourceBundle.getBundle(bundle, Locale.ROOT).keySet())
-                .hasSizeGreaterThan(50);
     }
-}

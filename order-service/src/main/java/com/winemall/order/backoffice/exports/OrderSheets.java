@@ -110,7 +110,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
     void write() throws IOException {
         // The search is not repeated for the second sheet, because it might find other orders.
         List<List<OrderId>> written = new ArrayList<>();
-        file.sheet("Orders", "주문", OF_ORDERS);
+        file.sheet("sheet.orders", OF_ORDERS);
         for (var batch : selection.batches()) {
             file.names().lookUpBuyers(batch.stream().map(Order::customerId));
             for (var order : batch) {
@@ -118,7 +118,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
             }
             written.add(batch.stream().map(Order::id).toList());
         }
-        file.sheet("Lines", "품목별 내역", OF_LINES);
+        file.sheet("sheet.lines", OF_LINES);
         for (var ids : written) {
             var batch =
                     orders.findAll(Set.copyOf(ids)).stream()
@@ -209,7 +209,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
 
     private String status(Order order) {
         return order.isRefunded()
-                ? file.words().of("Refunded", "환불 완료")
+                ? file.words().of("cell.refunded")
                 : file.words().of(order.status());
     }
 
@@ -218,7 +218,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
         var id = wanted.storeId();
         return file.shop().pickup().stores().stream()
                 .filter(it -> id != null && it.id().equals(id.value()))
-                .map(it -> file.words().of(it.name().en(), it.name().ko()))
+                .map(it -> file.words().of(it.name()))
                 .findAny()
                 .orElse(null);
     }

@@ -1,6 +1,8 @@
 package com.winemall.order.backoffice.reports;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import java.time.Instant;
@@ -32,11 +34,12 @@ record SalesReport(
         List<DaySales> days,
         ReportCounts counts) {
 
-    /// @param sku the merchant's own number, as it is now
+    /// @param title in all languages, for the workbook
+/// @param sku the merchant's own number, as it is now
     record WineSales(
             ProductId productId,
             String name,
-            String nameKo,
+            String nameKo, @JsonIgnore LocalizedText title,
             @Nullable String sku,
             SalesFigures figures) {}
 

@@ -78,7 +78,7 @@ class SalesReports {
                     return new WineSales(
                             it.getKey(),
                             title.en(),
-                            title.ko(),
+                            title.ko(), title,
                             names.sku(it.getKey()),
                             it.getValue());
                 })

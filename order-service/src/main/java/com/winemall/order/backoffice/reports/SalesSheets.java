@@ -41,46 +41,46 @@ record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
     void write() throws IOException {
         var words = file.words();
         var ledgerSheets = new LedgerSheets(ledger, file);
-        sheet("Total", "합계", FIRST_DAY, LAST_DAY, RELEASE, CURRENCY);
+        sheet("sheet.total", FIRST_DAY, LAST_DAY, RELEASE, CURRENCY);
         row(
                 report.total(),
                 report.from(),
                 report.until(),
-                report.sale() == null ? words.of("All orders", "전체 주문") : report.sale().name(),
+                report.sale() == null ? words.of("cell.allOrders") : report.sale().name(),
                 file.currency());
 
-        sheet("By wine", "와인별", SKU, WINE);
+        sheet("sheet.byWine", SKU, WINE);
         for (var it : report.wines()) {
-            row(it.figures(), it.sku(), words.of(it.name(), it.nameKo()));
+            row(it.figures(), it.sku(), words.of(it.title()));
         }
         rowUnlessEmpty(report.delivery(), null, ledgerSheets.nameOf(Split.NoWine.DELIVERY));
         rowUnlessEmpty(report.other(), null, ledgerSheets.nameOf(Split.NoWine.OTHER));
 
-        sheet("By customer", "고객별", BUYER, EMAIL);
+        sheet("sheet.byCustomer", BUYER, EMAIL);
         for (var it : report.customers()) {
             row(it.figures(), file.buyer(it.customerId()), it.email());
         }
 
-        sheet("By release", "판매 행사별", RELEASE, KIND);
+        sheet("sheet.byRelease", RELEASE, KIND);
         for (var it : report.sales()) {
             row(
                     it.figures(),
                     it.sale().name(),
                     it.sale().allocation()
-                            ? words.of("Allocation", "배정")
-                            : words.of("Release", "선착순 판매"));
+                            ? words.of("cell.allocation")
+                            : words.of("cell.release"));
         }
-        rowUnlessEmpty(report.outsideSales(), words.of("Other orders", "일반 주문"), null);
+        rowUnlessEmpty(report.outsideSales(), words.of("cell.otherOrders"), null);
 
-        sheet("By day", "일별", DAY);
+        sheet("sheet.byDay", DAY);
         for (var it : report.days()) {
             row(it.figures(), it.day());
         }
         ledgerSheets.lines();
     }
 
-    private void sheet(String en, String ko, Heading... first) throws IOException {
-        file.sheet(en, ko, Stream.concat(Stream.of(first), FIGURES.stream()).toList());
+    private void sheet(String key, Heading... first) throws IOException {
+        file.sheet(key, Stream.concat(Stream.of(first), FIGURES.stream()).toList());
     }
 
     private void rowUnlessEmpty(SalesFigures figures, @Nullable Object... first)

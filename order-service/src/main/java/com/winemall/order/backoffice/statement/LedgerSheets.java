@@ -33,9 +33,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
     /// Writes a row for each movement, and a sheet with their sums.
     void movementsAndSums() throws IOException {
         Map<Kind, Sum> sums = new EnumMap<>(Kind.class);
-        file.sheet(
-                "Payments and refunds",
-                "결제·환불 내역",
+        file.sheet("sheet.paymentsAndRefunds",
                 List.of(
                         AT,
                         KIND,
@@ -66,11 +64,11 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                 sums.merge(it.kind(), new Sum(it.amount(), it.vat()), Sum::plus);
             }
         }
-        file.sheet("Sums", "합계", List.of(KIND, NET, VAT, GROSS, CURRENCY));
+        file.sheet("sheet.sums", List.of(KIND, NET, VAT, GROSS, CURRENCY));
         for (var kind : Kind.values()) {
             sum(nameOf(kind), sums.getOrDefault(kind, Sum.ZERO));
         }
-        sum(file.words().of("Total", "합계"), sums.values().stream().reduce(Sum.ZERO, Sum::plus));
+        sum(file.words().of("cell.total"), sums.values().stream().reduce(Sum.ZERO, Sum::plus));
     }
 
     private void sum(String name, Sum sum) throws IOException {
@@ -84,9 +82,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
 
     /// Writes a row for each wine and each delivery that a movement was for.
     public void lines() throws IOException {
-        file.sheet(
-                "Lines",
-                "품목별 내역",
+        file.sheet("sheet.lines",
                 List.of(
                         AT,
                         KIND,
@@ -143,16 +139,16 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
         return switch (subject) {
             case Wine wine -> file.words().of(wine.title());
             case NoWine.DELIVERY -> file.words().delivery();
-            case NoWine.OTHER -> file.words().of("Other amounts", "기타 금액");
+            case NoWine.OTHER -> file.words().of("cell.otherAmounts");
         };
     }
 
     private String nameOf(Kind kind) {
         return switch (kind) {
-            case PAYMENT -> file.words().of("Payment", "결제");
-            case REFUND -> file.words().of("Refund", "환불");
-            case REFUND_BY_STAFF -> file.words().of("Refund paid by staff", "직접 지급한 환불");
-            case CHARGEBACK -> file.words().of("Chargeback", "차지백");
+            case PAYMENT -> file.words().of("cell.payment");
+            case REFUND -> file.words().of("cell.refund");
+            case REFUND_BY_STAFF -> file.words().of("cell.refundPaidByStaff");
+            case CHARGEBACK -> file.words().of("cell.chargeback");
         };
     }
 

@@ -23,9 +23,9 @@ public final class StaffWorkbook {
         this.names = names;
     }
 
-    /// Begins a sheet with this name in English or in Korean.
-    public void sheet(String en, String ko, List<Heading> headings) throws IOException {
-        file.sheet(words.of(en, ko), headings.stream().map(it -> it.column(words)).toList());
+    /// Begins a sheet whose name has this key in `messages/workbooks.properties`.
+    public void sheet(String key, List<Heading> headings) throws IOException {
+        file.sheet(words.of(key), headings.stream().map(it -> it.column(words)).toList());
     }
 
     /// See [XlsxWriter#row].
@@ -44,7 +44,7 @@ public final class StaffWorkbook {
 
     /// Returns the name of a buyer who was looked up, or says that the account was deleted.
     public @Nullable String buyer(CustomerId id) {
-        return names.isFormerCustomer(id) ? words.of("Former customer", "탈퇴한 고객") : names.name(id);
+        return names.isFormerCustomer(id) ? words.of("cell.formerCustomer") : names.name(id);
     }
 
     public ShopSettings shop() {

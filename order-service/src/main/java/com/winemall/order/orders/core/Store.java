@@ -2,7 +2,6 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.PickupOffer.PickupStore;
-import com.winemall.settings.Translations;
 
 /// A shop in which orders are collected.
 ///
@@ -29,14 +28,9 @@ public record Store(
     static Store of(PickupStore store) {
         return new Store(
                 new StoreId(store.id()),
-                text(store.name()),
-                text(store.address()),
-                text(store.hours()),
+                store.name(),
+                store.address(),
+                store.hours(),
                 store.licence(),
                 store.closed());
-    }
-
-    private static LocalizedText text(Translations text) {
-        return new LocalizedText(text.ko(), text.en());
-    }
-}
+    }}

@@ -25,6 +25,7 @@ import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.settings.Messages;
 import com.winemall.starter.commit.AfterCommit;
 import com.winemall.starter.outbox.Outbox;
 import java.time.Clock;
@@ -46,9 +47,7 @@ class ReleaseAdmissions implements PoolOwner {
 
     private static final Logger log = LoggerFactory.getLogger(ReleaseAdmissions.class);
 
-    /// In both languages, because this service does not know the customer's.
-    private static final String LOST =
-            "We are sorry: a technical fault has lost your place in this release. You can enter again while it is open. / 죄송합니다. 시스템 장애로 이번 판매의 응모 내역이 유실되었습니다. 판매 중에는 다시 응모하실 수 있습니다.";
+    private static final Messages TEXTS = Messages.named("orders");
 
     private final SaleCache cache;
     private final Sales sales;
@@ -149,7 +148,7 @@ class ReleaseAdmissions implements PoolOwner {
                     new CustomerId(admission.person()),
                     List.of(line),
                     null,
-                    LOST);
+                    TEXTS.forUnknownReader("release.placeLost"));
         }
     }
 

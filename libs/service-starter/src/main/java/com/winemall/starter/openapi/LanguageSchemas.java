@@ -1,0 +1,73 @@
+package com.winemall.starter.openapi;
+
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.settings.Languages;
+import io.swagger.v3.core.converter.AnnotatedType;
+import io.swagger.v3.core.converter.ModelConverter;
+import io.swagger.v3.core.converter.ModelConverterContext;
+import io.swagger.v3.core.util.Json31;
+import io.swagger.v3.oas.models.media.JsonSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Describes [Language] and [LocalizedText] as the HTTP API shows them.
+final class LanguageSchemas implements ModelConverter {
+
+    /// In these schemas the API calls a text `Translations`, and generated clients use that name.
+    private static final Set<String> WITH_TRANSLATIONS = Set.of("LegalText", "LegalTextView", "Look", "PickupStore", "ShopView");
+
+    @Override
+    public @Nullable Schema<?> resolve(AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
+        var raw = Json31.mapper().constructType(type.getType()).getRawClass();
+        if (raw == Language.class) {
+            return language();
+        }
+        if (raw == LocalizedText.class) {
+            context.defineModel("LocalizedText", text());
+            return new JsonSchema().$ref("LocalizedText");
+        }
+        Schema<?> resolved = chain.next().resolve(type, context, chain);
+        if (WITH_TRANSLATIONS.contains(raw.getSimpleName())) {
+            context.defineModel("Translations", text());
+            referToTranslations(context.getDefinedModels().get(raw.getSimpleName()));
+        }
+        return resolved;
+    }
+
+    private static void referToTranslations(@Nullable Schema<?> holder) {
+        if (holder == null) {
+            return;
+        }
+        for (Schema<?> field : holder.getProperties().values()) {
+            if (field.get$ref() != null && field.get$ref().endsWith("/LocalizedText")) {
+                field.set$ref("Translations");
+            }
+        }
+    }
+
+    /// The default language comes first.
+    private static Schema<?> language() {
+        var schema = new JsonSchema();
+        schema.addType("string");
+        Languages.all().stream()
+                .sorted(Comparator.comparing(language -> !language.equals(Languages.DEFAULT)))
+                .forEach(language -> schema.addEnumItemObject(language.code()));
+        return schema;
+    }
+
+    /// The further languages are described in words, because `additionalProperties` would change
+    /// the class that generators write.
+    private static Schema<?> text() {
+        return new JsonSchema()
+                .typesItem("object")
+                .description("A text by language. It may have further languages under their codes.")
+                .addProperty("en", new JsonSchema().typesItem("string"))
+                .addProperty("ko", new JsonSchema().typesItem("string"))
+                .addRequiredItem("en")
+                .addRequiredItem("ko");
+    }
+}
