@@ -5,7 +5,7 @@ import { orderTexts } from "../../messages/orders";
 import { placeIn } from "../../common/address";
 import type { Order, OrderLine, Store, Wine } from "../../common/api";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
-import { amount, longDay, money, settings, time } from "../../common/format";
+import { amount, longDay, money, time } from "../../common/format";
 import { language } from "../../common/language";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
@@ -106,13 +106,9 @@ const canBeRepeated = ({ status, lines }: Order) =>
     ? lines.length > 1
     : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(status) && lines.length > 0;
 
-/**
- * Returns the VAT that is included in the total. If the order has no rate of its own, the rate from
- * the gateway's properties is used, provided that it already applied when the order was placed.
- */
-function vatIn({ total, placedAt, conditions }: Order): number {
-  const applies = Date.parse(placedAt) >= Date.parse(settings["vatSince"] ?? "");
-  const rate = conditions?.vatPercent ?? (applies ? Number(settings["vat"]) : 0);
+/** Returns the VAT that is included in the total, which is 0 if the order has no rate. */
+function vatIn({ total, conditions }: Order): number {
+  const rate = conditions?.vatPercent ?? 0;
   return Math.round((total * rate) / (100 + rate));
 }
 

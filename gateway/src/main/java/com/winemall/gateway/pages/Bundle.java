@@ -48,7 +48,7 @@ final class Bundle {
     private final Map<String, String> entryPoints = new HashMap<>();
     private final Map<String, Asset> assets = new HashMap<>();
 
-    /// @param settings attributes of the documents: see [ShopProperties]
+    /// @param settings attributes of the documents: see [PageSettings]
     /// @param files finds a file of the build by its name
     Bundle(String settings, Function<String, Resource> files) {
         var template =

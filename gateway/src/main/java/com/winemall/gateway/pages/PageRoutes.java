@@ -64,7 +64,6 @@ class PageRoutes {
     PageRoutes(
             PageSettings settings,
             Providers providers,
-            ShopProperties properties,
             Supplier<ShopView> shop,
             Heads heads,
             Preloads preloads) {
@@ -76,7 +75,7 @@ class PageRoutes {
                 origins.isEmpty()
                         ? POLICY
                         : PAYMENT_POLICY.replace("ORIGINS", String.join(" ", origins));
-        var attributes = properties.attributes() + settings.attributes();
+        var attributes = settings.attributes();
         var directory = settings.directory();
         if (directory == null) {
             var built = new Bundle(attributes, name -> new ClassPathResource("pages/" + name));

@@ -45,7 +45,7 @@ record PageSettings(
         return origins;
     }
 
-    /// What the pages read from their document, besides the attributes of [ShopProperties].
+    /// What the pages read from their document.
     String attributes() {
         return faultPanel == null ? "" : " data-fault-panel=\"%s\"".formatted(faultPanel);
     }
