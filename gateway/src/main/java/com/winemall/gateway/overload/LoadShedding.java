@@ -49,8 +49,8 @@ class LoadShedding implements WebFilter {
 
     private static final Messages TEXTS = Messages.named("gateway");
 
-/// The page has all languages, so that a refusal costs no work.
-private static final byte[] BUSY_PAGE =
+    /// The page has all languages, so that a refusal costs no work.
+    private static final byte[] BUSY_PAGE =
             """
             <!doctype html>
             <meta charset="utf-8" />
@@ -59,7 +59,11 @@ private static final byte[] BUSY_PAGE =
             <link rel="icon" href="data:," />
             <title>%s</title>
             %s
-            """.formatted(htmlEscape(TEXTS.forUnknownReader("busy.title"), UTF_8.name()), busyParagraphs()).getBytes(UTF_8);
+            """
+                    .formatted(
+                            htmlEscape(TEXTS.forUnknownReader("busy.title"), UTF_8.name()),
+                            busyParagraphs())
+                    .getBytes(UTF_8);
 
     private final Load load;
     private final ProblemWriter problems;
@@ -149,7 +153,12 @@ private static final byte[] BUSY_PAGE =
         return response.writeWith(Mono.just(response.bufferFactory().wrap(BUSY_PAGE)));
     }
 
-private static String busyParagraphs() {
-        return Languages.all().stream().map(it -> "<p lang=\"%s\">%s</p>".formatted(it, htmlEscape(TEXTS.get(it, "busy.text"), UTF_8.name()))).collect(Collectors.joining("\n"));
+    private static String busyParagraphs() {
+        return Languages.all().stream()
+                .map(it ->
+                        "<p lang=\"%s\">%s</p>"
+                                .formatted(
+                                        it, htmlEscape(TEXTS.get(it, "busy.text"), UTF_8.name())))
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -34,7 +34,16 @@ class Heads {
     private static final Messages TEXTS = Messages.named("gateway");
 
     /// The keys of the titles and descriptions, by the paths of the pages.
-    private static final Map<String, String> KEYS = new TreeMap<>(Map.ofEntries(Map.entry("/", "wines"), Map.entry(WINE, "wine"), Map.entry("/events", "releases"), Map.entry(RELEASE, "release"), Map.entry("/first-come", "firstCome"), Map.entry("/terms", "terms"), Map.entry("/privacy", "privacy")));
+    private static final Map<String, String> KEYS =
+            new TreeMap<>(
+                    Map.ofEntries(
+                            Map.entry("/", "wines"),
+                            Map.entry(WINE, "wine"),
+                            Map.entry("/events", "releases"),
+                            Map.entry(RELEASE, "release"),
+                            Map.entry("/first-come", "firstCome"),
+                            Map.entry("/terms", "terms"),
+                            Map.entry("/privacy", "privacy")));
 
     private final Catalogue catalogue;
     private final CurrentSettings settings;
@@ -73,7 +82,8 @@ class Heads {
     ///
     /// @param page a path of `paths.json`
     Mono<String> html(String page, ServerRequest request) {
-        var key = KEYS.get(page); if (key == null || (page.contains("{") && !isOpenToAll())) {
+        var key = KEYS.get(page);
+        if (key == null || (page.contains("{") && !isOpenToAll())) {
             return Mono.just(unlisted());
         }
         var url = absolute(request, request.path());
@@ -84,8 +94,7 @@ class Heads {
                                     .wine(request.pathVariable("id"))
                                     .flatMap(wine ->
                                             bestOffer(wine)
-                                                    .map(offer ->
-                                                            head(key, url, wine, offer, "")));
+                                                    .map(offer -> head(key, url, wine, offer, "")));
                     case RELEASE ->
                             catalogue
                                     .release(request.pathVariable("id"))
@@ -94,7 +103,8 @@ class Heads {
                                                     .wine(release.path("productId").asString())
                                                     .map(wine ->
                                                             head(
-                                                                    key, url,
+                                                                    key,
+                                                                    url,
                                                                     wine,
                                                                     offer(wine, release),
                                                                     dateAndPrice(wine, release))));
@@ -225,7 +235,8 @@ class Heads {
     }
 
     private String inLanguage(JsonNode wine, String field) {
-        return textOr(wine, language().field(field), textOr(wine, field, ""));}
+        return textOr(wine, language().field(field), textOr(wine, field, ""));
+    }
 
     private static String textOr(JsonNode wine, String field, String otherwise) {
         return wine.hasNonNull(field) ? wine.path(field).asString() : otherwise;
@@ -237,6 +248,4 @@ class Heads {
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, DESCRIPTION_MAX - 1)) + "…";
     }
-
-    
 }

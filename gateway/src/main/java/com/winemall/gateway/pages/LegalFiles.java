@@ -40,7 +40,8 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
         var versions = new TreeMap<String, LocalizedText>();
         for (var version : directory == null ? List.of(TEMPLATE) : versions(name, directory)) {
             var prefix = name + "-" + version;
-            versions.put(version, Languages.text(language -> text(files, prefix, language)));}
+            versions.put(version, Languages.text(language -> text(files, prefix, language)));
+        }
         if (versions.isEmpty()) {
             throw missing(name + "-….en.txt");
         }
@@ -52,7 +53,8 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
     }
 
     private static List<String> versions(String name, Path directory) {
-        var pattern = Pattern.compile(name + "-([0-9A-Za-z.-]{1,40})\\.[a-z]{2,3}(?:-[A-Z]{2})?\\.txt");
+        var pattern =
+                Pattern.compile(name + "-([0-9A-Za-z.-]{1,40})\\.[a-z]{2,3}(?:-[A-Z]{2})?\\.txt");
         try (var files = Files.list(directory)) {
             return files.map(file -> pattern.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
@@ -73,7 +75,7 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
             }
             return text(files, prefix, Language.ENGLISH);
         }
-try {
+        try {
             return file.getContentAsString(UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -81,7 +83,6 @@ try {
     }
 
     private static InvalidSetting missing(String file) {
-        return new InvalidSetting(
-                SETTING, "has no " + file, "Add the text, at least in English");
+        return new InvalidSetting(SETTING, "has no " + file, "Add the text, at least in English");
     }
 }

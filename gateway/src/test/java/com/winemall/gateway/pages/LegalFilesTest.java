@@ -23,22 +23,20 @@ class LegalFilesTest {
         var terms = LegalFiles.read("terms", directory);
 
         assertThat(terms.current()).isEqualTo("2026-12-20");
-        assertThat(terms.versions())
-                .containsOnlyKeys("2026-03-01", "2026-12-20")
-                ;
-var earlier = terms.versions().get("2026-03-01");
-assertThat(earlier.en()).isEqualTo("terms-2026-03-01.en.txt");
-assertThat(earlier.ko()).isEqualTo("terms-2026-03-01.ko.txt");
-}
+        assertThat(terms.versions()).containsOnlyKeys("2026-03-01", "2026-12-20");
+        var earlier = terms.versions().get("2026-03-01");
+        assertThat(earlier.en()).isEqualTo("terms-2026-03-01.en.txt");
+        assertThat(earlier.ko()).isEqualTo("terms-2026-03-01.ko.txt");
+    }
 
-@Test
-void the_english_text_stands_in_for_a_missing_translation() throws IOException {
-write("terms-1.en.txt");
+    @Test
+    void the_english_text_stands_in_for_a_missing_translation() throws IOException {
+        write("terms-1.en.txt");
 
-var text = LegalFiles.read("terms", directory).versions().get("1");
+        var text = LegalFiles.read("terms", directory).versions().get("1");
 
-assertThat(text.byCode()).containsEntry("ko", "terms-1.en.txt");
-}
+        assertThat(text.byCode()).containsEntry("ko", "terms-1.en.txt");
+    }
 
     @Test
     void a_missing_english_text_is_named() throws IOException {

@@ -38,7 +38,9 @@ public record Language(@JsonValue String code) {
     /// Returns what the HTTP API calls a wine's field in this language: `name`, `nameKo` or
     /// `namePtBR`.
     public String field(String name) {
-        return equals(ENGLISH) ? name : name + Character.toUpperCase(code.charAt(0)) + code.substring(1).replace("-", "");
+        return equals(ENGLISH)
+                ? name
+                : name + Character.toUpperCase(code.charAt(0)) + code.substring(1).replace("-", "");
     }
 
     @Override

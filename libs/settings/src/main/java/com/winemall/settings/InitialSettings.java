@@ -65,7 +65,9 @@ public final class InitialSettings {
                         fulfilment.deliveryFreeFrom(),
                         fulfilment.countries()),
                 new PickupOffer(
-                        fulfilment.pickup(), fulfilment.collectWithin(), fulfilment.stores().stream().map(Store::store).toList()),
+                        fulfilment.pickup(),
+                        fulfilment.collectWithin(),
+                        fulfilment.stores().stream().map(Store::store).toList()),
                 new Vat(shop.vatPercent()),
                 new TimesToPay(times.paymentWindow(), times.reservationWindow()),
                 new CustomerLimits(
@@ -128,14 +130,29 @@ public final class InitialSettings {
     }
 
     /// Each text is given by the codes of its languages.
-    record Store(UUID id, @DefaultValue Map<String, String> name, @DefaultValue Map<String, String> address, @DefaultValue Map<String, String> hours, String licence, boolean closed) {
+    record Store(
+            UUID id,
+            @DefaultValue Map<String, String> name,
+            @DefaultValue Map<String, String> address,
+            @DefaultValue Map<String, String> hours,
+            String licence,
+            boolean closed) {
 
         PickupStore store() {
-            return new PickupStore(id, text("name", name), text("address", address), text("hours", hours), licence, closed);
+            return new PickupStore(
+                    id,
+                    text("name", name),
+                    text("address", address),
+                    text("hours", hours),
+                    licence,
+                    closed);
         }
 
         private static LocalizedText text(String field, Map<String, String> byCode) {
-            InvalidSetting.require("winemall.fulfilment.stores[]." + field + ".en", byCode.get("en"), "Give each text of a store at least in English");
+            InvalidSetting.require(
+                    "winemall.fulfilment.stores[]." + field + ".en",
+                    byCode.get("en"),
+                    "Give each text of a store at least in English");
             return Languages.text(LocalizedText.ofCodes(byCode)::in);
         }
     }

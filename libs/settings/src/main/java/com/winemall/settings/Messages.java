@@ -1,11 +1,10 @@
 package com.winemall.settings;
 
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.support.ResourceBundleMessageSource;
@@ -49,7 +48,10 @@ public final class Messages {
 
     /// Joins the text in all languages, for a reader whose language the service does not know.
     public String forUnknownReader(String key) {
-        return Languages.all().stream().map(language -> get(language, key)).distinct().collect(Collectors.joining(" / "));
+        return Languages.all().stream()
+                .map(language -> get(language, key))
+                .distinct()
+                .collect(Collectors.joining(" / "));
     }
 
     public boolean has(String key) {

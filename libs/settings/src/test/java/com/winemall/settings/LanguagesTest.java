@@ -24,7 +24,17 @@ class LanguagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ko-KR, ko", "'fr,ko;q=0.8,en;q=0.5', ko", "'ko;q=0.5,en', en", "ko;q=0, en", "kok, en", "pt-br, pt-BR", "pt-PT, pt", "ko;q=high, en", ", en"})
+    @CsvSource({
+        "ko-KR, ko",
+        "'fr,ko;q=0.8,en;q=0.5', ko",
+        "'ko;q=0.5,en', en",
+        "ko;q=0, en",
+        "kok, en",
+        "pt-br, pt-BR",
+        "pt-PT, pt",
+        "ko;q=high, en",
+        ", en"
+    })
     void a_reader_gets_the_offered_language_that_they_prefer(@Nullable String header, String code) {
         var offered = List.of(ENGLISH, KOREAN, Language.of("pt"), Language.of("pt-BR"));
 
@@ -42,6 +52,7 @@ class LanguagesTest {
     @Test
     void a_missing_text_or_file_falls_back_to_english() {
         assertThat(TEXTS.get(KOREAN, "later")).isEqualTo("It's not translated yet.");
-        assertThat(TEXTS.get(Language.of("ja"), "sold", LocalizedText.of("Barolo", "바롤로"))).isEqualTo("Barolo is sold out.");
+        assertThat(TEXTS.get(Language.of("ja"), "sold", LocalizedText.of("Barolo", "바롤로")))
+                .isEqualTo("Barolo is sold out.");
     }
 }

@@ -50,23 +50,34 @@ class MessageFilesTest {
     @ParameterizedTest
     @MethodSource("files")
     void each_text_is_a_message_format_that_loses_no_apostrophe(File file) throws IOException {
-        assertThat(read(file)).allSatisfy((key, text) -> {
-            assertThat(text.replaceAll("''|'[{}]'", "")).as("%s: write '' for '", key).doesNotContain("'");
-            assertThatCode(() -> new MessageFormat(text)).as(key).doesNotThrowAnyException();
-        });
+        assertThat(read(file))
+                .allSatisfy((key, text) -> {
+                    assertThat(text.replaceAll("''|'[{}]'", ""))
+                            .as("%s: write '' for '", key)
+                            .doesNotContain("'");
+                    assertThatCode(() -> new MessageFormat(text))
+                            .as(key)
+                            .doesNotThrowAnyException();
+                });
     }
 
     @ParameterizedTest
     @MethodSource("translations")
-    void a_translation_has_only_english_keys_and_keeps_their_placeholders(File file) throws IOException {
+    void a_translation_has_only_english_keys_and_keeps_their_placeholders(File file)
+            throws IOException {
         var name = file.getName().replace(".properties", "").split("_", 2);
         var english = read(new File(file.getParent(), name[0] + ".properties"));
 
-        assertThat(Languages.find(name[1].replace('_', '-'))).as("formats_%s.properties", name[1]).isPresent();
-        assertThat(read(file)).allSatisfy((key, text) -> {
-            assertThat(key).isIn(english.keySet());
-            assertThat(placeholders(text)).as(key).isEqualTo(placeholders(english.get(key)));
-        });
+        assertThat(Languages.find(name[1].replace('_', '-')))
+                .as("formats_%s.properties", name[1])
+                .isPresent();
+        assertThat(read(file))
+                .allSatisfy((key, text) -> {
+                    assertThat(key).isIn(english.keySet());
+                    assertThat(placeholders(text))
+                            .as(key)
+                            .isEqualTo(placeholders(english.get(key)));
+                });
     }
 
     /// Other languages may lag behind, so that a new text does not have to wait for translators.
@@ -79,7 +90,11 @@ class MessageFilesTest {
     }
 
     private static Set<String> placeholders(String text) {
-        return PLACEHOLDER.matcher(text).results().map(it -> it.group(1)).collect(Collectors.toSet());
+        return PLACEHOLDER
+                .matcher(text)
+                .results()
+                .map(it -> it.group(1))
+                .collect(Collectors.toSet());
     }
 
     private static Map<String, String> read(File file) throws IOException {
@@ -87,6 +102,7 @@ class MessageFilesTest {
         try (var reader = Files.newBufferedReader(file.toPath())) {
             properties.load(reader);
         }
-        return properties.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, properties::getProperty));
+        return properties.stringPropertyNames().stream()
+                .collect(Collectors.toMap(key -> key, properties::getProperty));
     }
 }

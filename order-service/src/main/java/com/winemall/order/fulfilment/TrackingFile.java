@@ -37,7 +37,9 @@ final class TrackingFile {
                                     Shipment reference, Shipper reference, Shipper's reference, Customer reference,
                                     ReferenceExpedition, Référence de l'expédition, Référence expéditeur, Référence commande,
                                     Référence de commande, Numéro de commande, N° de commande, Reference, id\
-                                    """, "ORDER_ID", "ORDER_NUMBER")),
+                                    """,
+                                    "ORDER_ID",
+                                    "ORDER_NUMBER")),
                     ImportField.required(
                             TRACKING_NUMBER,
                             titles(
@@ -45,9 +47,11 @@ final class TrackingFile {
                                     운송장번호, 송장번호, 등기번호, 운송장, Tracking no, Tracking,
                                     Sendungsnummer, Paketnummer, Waybill number, Waybill, Air waybill, AWB, Shipment number,
                                     NumeroColis, Numéro de colis, Numéro du colis, N° de colis, N° colis, Numéro de suivi\
-                                    """, "TRACKING_NUMBER")),
+                                    """,
+                                    "TRACKING_NUMBER")),
                     ImportField.optional(
-                            CARRIER, titles("택배사, 택배사명, Transporteur, Versanddienstleister", "CARRIER")));
+                            CARRIER,
+                            titles("택배사, 택배사명, Transporteur, Versanddienstleister", "CARRIER")));
 
     /// A valid tracking number. It does not match `6.81235E+11`, which is what Excel turns a long
     /// number into.
@@ -58,8 +62,12 @@ final class TrackingFile {
     /// @param headings of the shop's own packing list, which is read back in every language
     private static String[] titles(String list, String... headings) {
         var texts = Messages.named("workbooks");
-        var own = Stream.of(headings).flatMap(it -> texts.inAllLanguages("heading." + it).byCode().values().stream());
-        return Stream.concat(Stream.of(list.split(",", -1)), own).toArray(String[]::new);}
+        var own =
+                Stream.of(headings)
+                        .flatMap(it ->
+                                texts.inAllLanguages("heading." + it).byCode().values().stream());
+        return Stream.concat(Stream.of(list.split(",", -1)), own).toArray(String[]::new);
+    }
 
     /// @param carrier used for rows that name no carrier; may be empty
     /// @throws ProblemException `INVALID_REQUEST` if there are too many rows

@@ -30,7 +30,7 @@ enum OpeningGap {
 
     private static final Messages TEXTS = Messages.named("orders");
 
-/// @param decided the sections whose values the merchant has chosen
+    /// @param decided the sections whose values the merchant has chosen
     static Set<OpeningGap> in(ShopSettings shop, Set<SectionName> decided, boolean hasPaidOrder) {
         var gaps = EnumSet.noneOf(OpeningGap.class);
         for (var gap : values()) {
@@ -62,5 +62,10 @@ enum OpeningGap {
 
     private static boolean isTemplate(@Nullable LegalText published) {
         return published != null
-                && published.text().byLanguage().entrySet().stream().anyMatch(text -> text.getValue().startsWith(TEXTS.get(text.getKey(), "legal.templateMark")));}
+                && published.text().byLanguage().entrySet().stream()
+                        .anyMatch(text ->
+                                text.getValue()
+                                        .startsWith(
+                                                TEXTS.get(text.getKey(), "legal.templateMark")));
+    }
 }

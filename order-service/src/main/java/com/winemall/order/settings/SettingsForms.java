@@ -137,7 +137,10 @@ final class SettingsForms {
 
     /// Paragraphs are separated by an empty line, and a line that begins with `# ` is a heading.
     record LegalTextForm(
-            @NotBlank @Size(max = 40_000) String ko, @NotBlank @Size(max = 60_000) String en, @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 60_000) String> others) implements TextForm {
+            @NotBlank @Size(max = 40_000) String ko,
+            @NotBlank @Size(max = 60_000) String en,
+            @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 60_000) String> others)
+            implements TextForm {
 
         /// Returns the next version, or the last one if the wording is the same.
         LegalText after(@Nullable LegalText last, LocalDate today) {
@@ -194,12 +197,7 @@ final class SettingsForms {
 
         PickupStore store() {
             return new PickupStore(
-                    id,
-                    name.text(),
-                    address.text(),
-                    hours.text(),
-                    licence.strip(),
-                    closed);
+                    id, name.text(), address.text(), hours.text(), licence.strip(), closed);
         }
     }
 
@@ -240,9 +238,13 @@ final class SettingsForms {
         }
     }
 
-    record ShortText(@NotBlank @Size(max = 400) String ko, @NotBlank @Size(max = 400) String en, @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 400) String> others) implements TextForm {}
+    record ShortText(
+            @NotBlank @Size(max = 400) String ko,
+            @NotBlank @Size(max = 400) String en,
+            @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 400) String> others)
+            implements TextForm {}
 
-private static String requireCountry(String field, String code) {
+    private static String requireCountry(String field, String code) {
         if (!Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA2).contains(code)) {
             throw ProblemException.invalid(field, "must be a country in two capital letters: KR");
         }

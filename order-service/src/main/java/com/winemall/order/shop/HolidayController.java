@@ -70,7 +70,8 @@ class HolidayController {
         if (!until.isAfter(from)) {
             throw ProblemException.invalid("until", "must be in the future, and after from");
         }
-        holidays.set(new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, body.message().text()));
+        holidays.set(
+                new Holiday(from.truncatedTo(ChronoUnit.SECONDS), until, body.message().text()));
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("from", from)
@@ -101,5 +102,8 @@ class HolidayController {
 
     @Schema(name = "ClosureMessage")
     record HolidayMessage(
-            @NotBlank @Size(max = 300) String ko, @NotBlank @Size(max = 300) String en, @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 300) String> others) implements TextForm {}
+            @NotBlank @Size(max = 300) String ko,
+            @NotBlank @Size(max = 300) String en,
+            @JsonAnySetter @Schema(hidden = true) Map<String, @Size(max = 300) String> others)
+            implements TextForm {}
 }

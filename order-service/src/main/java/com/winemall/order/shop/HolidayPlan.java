@@ -22,11 +22,11 @@ public final class HolidayPlan {
 
     private @Nullable Instant closedAt;
     private @Nullable Instant openAt;
-    
-@JdbcTypeCode(SqlTypes.JSON)
-private Map<String, String> message = Map.of();
 
-/// Returns null if no holiday is planned.
+    @JdbcTypeCode(SqlTypes.JSON)
+    private Map<String, String> message = Map.of();
+
+    /// Returns null if no holiday is planned.
     @Nullable Holiday holiday() {
         return closedAt == null || openAt == null
                 ? null
@@ -36,7 +36,8 @@ private Map<String, String> message = Map.of();
     void set(Holiday holiday) {
         closedAt = holiday.from();
         openAt = holiday.until();
-        message = holiday.message().byCode();}
+        message = holiday.message().byCode();
+    }
 
     void clear() {
         closedAt = null;

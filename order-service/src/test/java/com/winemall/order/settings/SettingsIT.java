@@ -299,7 +299,8 @@ class SettingsIT {
                 .formatted(id, text, text, text, closed);
     }
 
-private static String introducedBy(LocalizedText intro) {
-        return "{\"name\":\"Cave\",\"intro\":%s}".formatted(JsonMapper.shared().writeValueAsString(intro));
+    private static String introducedBy(LocalizedText intro) {
+        return "{\"name\":\"Cave\",\"intro\":%s}"
+                .formatted(JsonMapper.shared().writeValueAsString(intro));
     }
 }

@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
 final class LanguageSchemas implements ModelConverter {
 
     /// In these schemas the API calls a text `Translations`, and generated clients use that name.
-    private static final Set<String> WITH_TRANSLATIONS = Set.of("LegalText", "LegalTextView", "Look", "PickupStore", "ShopView");
+    private static final Set<String> WITH_TRANSLATIONS =
+            Set.of("LegalText", "LegalTextView", "Look", "PickupStore", "ShopView");
 
     @Override
-    public @Nullable Schema<?> resolve(AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
+    public @Nullable Schema<?> resolve(
+            AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
         var raw = Json31.mapper().constructType(type.getType()).getRawClass();
         if (raw == Language.class) {
             return language();

@@ -53,9 +53,11 @@ public class OpenApiAutoConfiguration {
     }
 
     @Bean
-ModelConverter languageSchemas() { return new LanguageSchemas(); }
+    ModelConverter languageSchemas() {
+        return new LanguageSchemas();
+    }
 
-/// `OrderController.place` becomes `orderPlace`, with the tag `Order`. Generated clients name
+    /// `OrderController.place` becomes `orderPlace`, with the tag `Order`. Generated clients name
     /// their methods and classes after these; springdoc's own ids are numbered, and change when
     /// another method is added. A controller that was renamed keeps its earlier name in a [Tag].
     @Bean

@@ -27,6 +27,7 @@ record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
     /// The time of day, with its date if that is not the date of `now`.
     String time(Instant at, Instant now) {
         boolean today = at.atZone(zone).toLocalDate().equals(now.atZone(zone).toLocalDate());
-        return TEXTS.datePattern(language, today ? "time.today" : "time.otherDay").format(at.atZone(zone));
+        return TEXTS.datePattern(language, today ? "time.today" : "time.otherDay")
+                .format(at.atZone(zone));
     }
 }

@@ -101,7 +101,8 @@ class TimelineIT {
             told("APPLY_COUPON", "ENDED", "You can use your coupon again.");
 
     private static final TimelineTexts ENGLISH =
-            new TimelineTexts(Language.ENGLISH,
+            new TimelineTexts(
+                    Language.ENGLISH,
                     ZoneId.of("Asia/Seoul"),
                     new ShopCurrency(Currency.getInstance("KRW")));
 
@@ -618,7 +619,7 @@ class TimelineIT {
         ", en, 'Order received. Next, we will check the stock.'",
         ", 'ko-KR,ko;q=0.9,en;q=0.8', 주문을 접수했습니다. 곧 재고를 확인합니다.",
         ", la, 주문을 접수했습니다. 곧 재고를 확인합니다.",
-", , 주문을 접수했습니다. 곧 재고를 확인합니다."
+        ", , 주문을 접수했습니다. 곧 재고를 확인합니다."
     })
     void the_language_is_the_members_or_the_browsers_or_the_shops(
             @Nullable String ofMember, @Nullable String ofBrowser, String sentence) {

@@ -57,5 +57,4 @@ class TimelineTextsTest {
         assertThat(english.sentence("coupon." + problem)).endsWith(".");
         assertThat(korean.sentence("coupon." + problem)).endsWith(".");
     }
-
-    }
+}

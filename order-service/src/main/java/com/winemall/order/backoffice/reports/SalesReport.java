@@ -35,11 +35,12 @@ record SalesReport(
         ReportCounts counts) {
 
     /// @param title in all languages, for the workbook
-/// @param sku the merchant's own number, as it is now
+    /// @param sku the merchant's own number, as it is now
     record WineSales(
             ProductId productId,
             String name,
-            String nameKo, @JsonIgnore LocalizedText title,
+            String nameKo,
+            @JsonIgnore LocalizedText title,
             @Nullable String sku,
             SalesFigures figures) {}
 

@@ -78,7 +78,8 @@ class SalesReports {
                     return new WineSales(
                             it.getKey(),
                             title.en(),
-                            title.ko(), title,
+                            title.ko(),
+                            title,
                             names.sku(it.getKey()),
                             it.getValue());
                 })

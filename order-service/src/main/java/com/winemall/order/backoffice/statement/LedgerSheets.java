@@ -33,7 +33,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
     /// Writes a row for each movement, and a sheet with their sums.
     void movementsAndSums() throws IOException {
         Map<Kind, Sum> sums = new EnumMap<>(Kind.class);
-        file.sheet("sheet.paymentsAndRefunds",
+        file.sheet(
+                "sheet.paymentsAndRefunds",
                 List.of(
                         AT,
                         KIND,
@@ -82,7 +83,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
 
     /// Writes a row for each wine and each delivery that a movement was for.
     public void lines() throws IOException {
-        file.sheet("sheet.lines",
+        file.sheet(
+                "sheet.lines",
                 List.of(
                         AT,
                         KIND,

@@ -51,11 +51,10 @@ public enum Heading {
     FIRST_DAY(12),
     LAST_DAY(12);
 
-    
     private final int width;
 
-    Heading( int width) {
-        
+    Heading(int width) {
+
         this.width = width;
     }
 

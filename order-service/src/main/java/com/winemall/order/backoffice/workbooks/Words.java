@@ -14,29 +14,36 @@ import org.springframework.http.HttpHeaders;
 /// The words of a workbook in the language of its reader.
 public record Words(Language language) {
 
-private static final Messages TEXTS = Messages.named("workbooks");
+    private static final Messages TEXTS = Messages.named("workbooks");
 
     /// A request without `Accept-Language` gets English, whatever the server's own language is.
     static Words of(HttpServletRequest request) {
-        return new Words(Languages.accepted(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE)));}
+        return new Words(Languages.accepted(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE)));
+    }
 
     /// @param key of `messages/workbooks.properties`
-public String of(String key) { return TEXTS.get(language, key);}
+    public String of(String key) {
+        return TEXTS.get(language, key);
+    }
 
     public String of(LocalizedText text) {
         return text.in(language);
     }
 
-    public String of(OrderStatus value) { return of("status." + value.name());
+    public String of(OrderStatus value) {
+        return of("status." + value.name());
     }
 
-    public String of(CancelReason value) { return of("reason." + value.name());
+    public String of(CancelReason value) {
+        return of("reason." + value.name());
     }
 
-    public String of(FulfilmentHold value) { return of("hold." + value.name());
+    public String of(FulfilmentHold value) {
+        return of("hold." + value.name());
     }
 
-    public String of(Fulfilment.Type value) { return of("fulfilment." + value.name());
+    public String of(Fulfilment.Type value) {
+        return of("fulfilment." + value.name());
     }
 
     /// Returns the name of a row that has the cost of delivery in place of a wine.

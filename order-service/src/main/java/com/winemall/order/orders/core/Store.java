@@ -33,4 +33,5 @@ public record Store(
                 store.hours(),
                 store.licence(),
                 store.closed());
-    }}
+    }
+}

@@ -87,8 +87,13 @@ class JdbcSales implements Sales {
                                     it -> it.plan().safeguards().reviewed() != null),
                             column("offer_message", "text", it -> it.plan().message()),
                             column(
-                                    "wine_title", "jsonb", it -> it.wine() == null ? null : JSON.writeValueAsString(it.wine())),
-column("status", "text", Sale::status),
+                                    "wine_title",
+                                    "jsonb",
+                                    it ->
+                                            it.wine() == null
+                                                    ? null
+                                                    : JSON.writeValueAsString(it.wine())),
+                            column("status", "text", Sale::status),
                             column("opens_at", "timestamptz", Sale::opensAt),
                             column("leftover", "text", it -> it.leftover().to()),
                             column("transfer_to", "uuid", it -> it.leftover().releaseId()),

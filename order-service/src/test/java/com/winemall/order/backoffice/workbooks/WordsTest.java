@@ -16,8 +16,9 @@ class WordsTest {
     @Test
     void every_constant_that_a_workbook_shows_has_a_text() {
         assertThat(Heading.values()).extracting(it -> it.column(words)).doesNotHaveDuplicates();
-assertThat(OrderStatus.values()).noneMatch(it -> words.of(it).isBlank());
-assertThat(CancelReason.values()).noneMatch(it -> words.of(it).isBlank());
-assertThat(FulfilmentHold.values()).noneMatch(it -> words.of(it).isBlank());
-assertThat(Fulfilment.Type.values()).noneMatch(it -> words.of(it).isBlank());
-}}
+        assertThat(OrderStatus.values()).noneMatch(it -> words.of(it).isBlank());
+        assertThat(CancelReason.values()).noneMatch(it -> words.of(it).isBlank());
+        assertThat(FulfilmentHold.values()).noneMatch(it -> words.of(it).isBlank());
+        assertThat(Fulfilment.Type.values()).noneMatch(it -> words.of(it).isBlank());
+    }
+}
