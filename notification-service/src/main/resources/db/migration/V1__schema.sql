@@ -262,12 +262,12 @@ create index release_reminder_customer on release_reminder (customer_id);
 -- the cause '<id>/announcement'.
 create table announcement (
     id            uuid        not null,
-    draft         json        not null, -- what the merchant has written and chosen
+    draft         jsonb       not null, -- what the merchant has written and chosen
     status        text        not null,
     send_at       timestamptz,
     stop_reason   text,
     due_at        timestamptz,          -- the next step of the sending; null if there is none
-    content       json,                 -- of the mails that are written so far
+    content       jsonb,                -- of the mails that are written so far
     written_until uuid,                 -- mails are written in the order of the customers' ids
     all_written   boolean     not null,
     recipients    integer     not null,

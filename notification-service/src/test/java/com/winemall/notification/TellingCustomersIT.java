@@ -21,6 +21,8 @@ import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.reminder.ReminderTimer;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.SchemaValidationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -89,6 +91,13 @@ class TellingCustomersIT {
     }
 
     // Reminders.
+
+    /// The service does not validate its mappings when it starts, so this test does.
+    @Test
+    void the_entities_match_the_migrated_schema(@Autowired EntityManagerFactory entities)
+            throws SchemaValidationException {
+        entities.getSchemaManager().validate();
+    }
 
     @Test
     void customers_who_asked_for_a_reminder_or_for_the_wine_get_one_mail_shortly_before() {
@@ -359,6 +368,35 @@ class TellingCustomersIT {
                 .isEqualTo("DRAFT");
         call(DELETE, path, ADMIN, null, 204);
         call(GET, path, ADMIN, null, 404);
+    }
+
+    @Test
+    void the_list_of_announcements_goes_on_after_a_given_one() {
+        var first = idIn(draft());
+        var second = idIn(draft());
+
+        var page = call(GET, "/api/announcements?size=1&after=" + second, ADMIN, null, 200);
+
+        assertThat(page.findValuesAsString("id")).containsExactly(first);
+    }
+
+    @Test
+    void the_texts_of_a_draft_are_in_the_languages_of_the_shop_and_not_too_long() {
+        var path = draft();
+        var json =
+                "{\"subject\":{\"ko\":\"새 와인\",%s},\"message\":{\"ko\":\"좋습니다\"},\"productIds\":[\"%s\"]}";
+
+        call(PUT, path, ADMIN, json.formatted("\"xx\":\"New\"", wine), 400);
+        call(PUT, path, ADMIN, json.formatted("\"en\":\"" + "x".repeat(101) + "\"", wine), 400);
+        call(GET, path + "/preview?language=XX", ADMIN, null, 400);
+        var saved = call(PUT, path, ADMIN, json.formatted("\"en\":null", wine), 200);
+
+        assertThat(saved.path("subject")).hasToString("{\"ko\":\"새 와인\"}");
+        assertThat(
+                        call(GET, path + "/preview?language=EN", ADMIN, null, 200)
+                                .path("subject")
+                                .asString())
+                .endsWith("새 와인");
     }
 
     private void opensIn(Duration time) {

@@ -2,9 +2,17 @@ package com.winemall.notification.announcement;
 
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.MailQueries.Delivery;
+import com.winemall.starter.jpa.EntityWithAssignedId;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.Id;
 import java.time.Instant;
 import java.util.UUID;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /// An announcement as it is stored.
 ///
@@ -12,22 +20,81 @@ import org.jspecify.annotations.Nullable;
 /// DRAFT ◀─▶ SCHEDULED ─▶ SENDING ─▶ SENT
 ///               └───────────┴─────▶ STOPPED
 /// ```
-///
-/// @param sendAt absent for a draft
-/// @param dueAt when [AnnouncementSender] takes its next step; absent if there is none
-/// @param changedBy the member of staff who last saved, scheduled or stopped it
-record Announcement(
-        AnnouncementId id,
-        Draft draft,
-        Status status,
-        @Nullable Instant sendAt,
-        @Nullable StopReason stopReason,
-        @Nullable Instant dueAt,
-        Progress progress,
-        String changedBy) {
+@Entity
+public final class Announcement extends EntityWithAssignedId<UUID> {
 
-    static Announcement drafted(AnnouncementId id, Draft draft, String staff) {
-        return new Announcement(id, draft, Status.DRAFT, null, null, null, Progress.NONE, staff);
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    @Id private UUID id;
+
+    @JdbcTypeCode(SqlTypes.JSON)
+    private String draft;
+
+    @Enumerated(EnumType.STRING)
+    private Status status = Status.DRAFT;
+
+    private @Nullable Instant sendAt;
+
+    @Enumerated(EnumType.STRING)
+    private @Nullable StopReason stopReason;
+
+    /// When [AnnouncementSender] takes its next step; null if there is none.
+    private @Nullable Instant dueAt;
+
+    @JdbcTypeCode(SqlTypes.JSON)
+    private @Nullable String content;
+
+    private @Nullable UUID writtenUntil;
+    private boolean allWritten;
+    private int recipients;
+    private int sent;
+    private int waiting;
+
+    /// The member of staff who last saved, scheduled or stopped it.
+    private String changedBy;
+
+    @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
+    private Announcement() {}
+
+    Announcement(AnnouncementId id, Draft draft, String staff) {
+        this.id = id.value();
+        this.draft = JSON.writeValueAsString(draft);
+        this.changedBy = staff;
+    }
+
+    @Override
+    public UUID getId() {
+        return id;
+    }
+
+    AnnouncementId id() {
+        return new AnnouncementId(id);
+    }
+
+    Draft draft() {
+        return JSON.readValue(draft, Draft.class);
+    }
+
+    Status status() {
+        return status;
+    }
+
+    /// Returns null for a draft.
+    @Nullable Instant sendAt() {
+        return sendAt;
+    }
+
+    Progress progress() {
+        return new Progress(
+                content == null ? null : JSON.readValue(content, NoticeMail.Announcement.class),
+                writtenUntil,
+                allWritten,
+                new Delivery(recipients, sent, waiting));
+    }
+
+    AnnouncementView view() {
+        return new AnnouncementView(
+                id(), draft(), status, sendAt, stopReason, recipients, sent, waiting, changedBy);
     }
 
     /// Returns whether its mails may have begun to leave.
@@ -40,34 +107,54 @@ record Announcement(
         return dueAt != null && sendAt != null && !sendAt.isAfter(now);
     }
 
-    Announcement scheduled(Instant at, String staff) {
-        return new Announcement(id, draft, Status.SCHEDULED, at, null, at, progress, staff);
+    /// Makes an announcement that has not begun a draft with this text.
+    void redraft(Draft next, String staff) {
+        draft = JSON.writeValueAsString(next);
+        status = Status.DRAFT;
+        sendAt = null;
+        dueAt = null;
+        changedBy = staff;
+    }
+
+    void schedule(Instant at, String staff) {
+        status = Status.SCHEDULED;
+        sendAt = at;
+        dueAt = at;
+        changedBy = staff;
+    }
+
+    void stopBy(String staff, Instant now) {
+        stop(StopReason.STAFF, now);
+        changedBy = staff;
     }
 
     /// A stopped announcement takes further steps, until none of its mails is left waiting.
-    Announcement stopped(StopReason reason, String staff, Instant now) {
-        return new Announcement(id, draft, Status.STOPPED, sendAt, reason, now, progress, staff);
+    void stop(StopReason reason, Instant now) {
+        status = Status.STOPPED;
+        stopReason = reason;
+        dueAt = now;
     }
 
-    /// Returns the announcement after a step of the sending.
+    /// Records a step of the sending.
     ///
     /// @param nextStep when to go on if there is more to do
-    Announcement after(Progress next, Instant nextStep) {
+    void advance(Progress next, Instant nextStep) {
+        content = next.content() == null ? null : JSON.writeValueAsString(next.content());
+        writtenUntil = next.writtenUntil();
+        allWritten = next.allWritten();
+        recipients = next.delivery().recipients();
+        sent = next.delivery().sent();
+        waiting = next.delivery().waiting();
+
         boolean isStopped = status == Status.STOPPED;
-        boolean isFinished = (isStopped || next.allWritten()) && next.delivery().waiting() == 0;
-        var running = isFinished ? Status.SENT : Status.SENDING;
-        return new Announcement(
-                id,
-                draft,
-                isStopped ? status : running,
-                sendAt,
-                stopReason,
-                isFinished ? null : nextStep,
-                next,
-                changedBy);
+        boolean isFinished = (isStopped || allWritten) && waiting == 0;
+        if (!isStopped) {
+            status = isFinished ? Status.SENT : Status.SENDING;
+        }
+        dueAt = isFinished ? null : nextStep;
     }
 
-    enum Status {
+    public enum Status {
         DRAFT,
         SCHEDULED,
         SENDING,
@@ -88,8 +175,6 @@ record Announcement(
             @Nullable UUID writtenUntil,
             boolean allWritten,
             Delivery delivery) {
-
-        static final Progress NONE = new Progress(null, null, false, new Delivery(0, 0, 0));
 
         Progress with(Delivery counted) {
             return new Progress(content, writtenUntil, allWritten, counted);

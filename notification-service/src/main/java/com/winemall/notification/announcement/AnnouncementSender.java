@@ -1,5 +1,7 @@
 package com.winemall.notification.announcement;
 
+import static com.winemall.starter.jdbc.Rows.utc;
+
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.announcement.Announcement.Progress;
 import com.winemall.notification.announcement.Announcement.Status;
@@ -14,8 +16,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -37,6 +42,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
     /// The time between two steps once all mails are written.
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
+    private final JdbcClient jdbc;
     private final Announcements announcements;
     private final AnnouncedSales announced;
     private final Contents contents;
@@ -47,6 +53,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
     private final Clock clock;
 
     AnnouncementSender(
+            JdbcClient jdbc,
             Announcements announcements,
             AnnouncedSales announced,
             Contents contents,
@@ -56,6 +63,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
             TransactionOperations transaction,
             Clock clock) {
         super("announcements", STEPS_AT_ONCE, LEASE, clock);
+        this.jdbc = jdbc;
         this.announcements = announcements;
         this.announced = announced;
         this.contents = contents;
@@ -68,7 +76,24 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
 
     @Override
     protected List<AnnouncementId> lease(Instant now, Instant until, int max) {
-        return announcements.lease(now, until, max);
+        return jdbc.sql(
+                        """
+                        with due as materialized (
+                            select id from announcement
+                            where due_at <= :now
+                            order by due_at
+                            limit :max
+                            for update skip locked)
+                        update announcement a set due_at = :until
+                        from due
+                        where a.id = due.id
+                        returning a.id
+                        """)
+                .param("now", utc(now))
+                .param("until", utc(until))
+                .param("max", max)
+                .query((row, _) -> new AnnouncementId(row.getObject("id", UUID.class)))
+                .list();
     }
 
     @Override
@@ -78,7 +103,7 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
 
     @Override
     protected void call(AnnouncementId id) {
-        announcements.find(id).ifPresent(this::step);
+        announcements.findOneById(id.value()).ifPresent(this::step);
     }
 
     private void step(Announcement seen) {
@@ -87,18 +112,31 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
         // Staff may have changed the announcement while its content was looked up.
         transaction.executeWithoutResult(_ ->
                 announcements
-                        .lock(seen.id())
+                        .findLockedById(seen.getId())
                         .filter(it ->
                                 it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))
-                        .ifPresent(locked ->
-                                store(
-                                        locked,
-                                        content == null || locked.status() == Status.STOPPED
-                                                ? withdraw(locked)
-                                                : send(locked, content))));
+                        .ifPresent(locked -> advance(locked, content)));
     }
 
-    private Announcement send(Announcement announcement, NoticeMail.Announcement content) {
+    /// @param content null if there is nothing to announce any more
+    private void advance(Announcement locked, NoticeMail.@Nullable Announcement content) {
+        var before = locked.status();
+        if (content == null || before == Status.STOPPED) {
+            withdraw(locked);
+        } else {
+            send(locked, content);
+        }
+        announcements.saveAndFlush(locked);
+        if (locked.status() != before) {
+            log.atInfo()
+                    .addKeyValue("announcementId", locked.id())
+                    .addKeyValue("from", before)
+                    .addKeyValue("to", locked.status())
+                    .log("announcement status changed");
+        }
+    }
+
+    private void send(Announcement announcement, NoticeMail.Announcement content) {
         var before = announcement.progress();
         var cause = announcement.id().cause();
         if (content.sale() != null) {
@@ -127,34 +165,21 @@ class AnnouncementSender extends LeasedCalls<AnnouncementId> {
                         .toList());
         boolean allWritten = customers.size() < MAILS_PER_STEP;
         var last = customers.isEmpty() ? before.writtenUntil() : customers.getLast().value();
-        return announcement.after(
+        announcement.advance(
                 new Progress(content, last, allWritten, queries.delivery(cause)),
                 clock.instant().plus(allWritten ? WATCH_INTERVAL : Duration.ZERO));
     }
 
     /// A mail that is with the provider cannot be withdrawn. If the provider postpones it, the next
     /// step withdraws it.
-    private Announcement withdraw(Announcement announcement) {
+    private void withdraw(Announcement announcement) {
         var now = clock.instant();
         var cause = announcement.id().cause();
         mails.withdrawAll(cause);
-        var stopped =
-                announcement.status() == Status.STOPPED
-                        ? announcement
-                        : announcement.stopped(
-                                StopReason.NOTHING_TO_ANNOUNCE, announcement.changedBy(), now);
-        return stopped.after(
-                stopped.progress().with(queries.delivery(cause)), now.plus(WATCH_INTERVAL));
-    }
-
-    private void store(Announcement before, Announcement after) {
-        announcements.store(after);
-        if (after.status() != before.status()) {
-            log.atInfo()
-                    .addKeyValue("announcementId", after.id())
-                    .addKeyValue("from", before.status())
-                    .addKeyValue("to", after.status())
-                    .log("announcement status changed");
+        if (announcement.status() != Status.STOPPED) {
+            announcement.stop(StopReason.NOTHING_TO_ANNOUNCE, now);
         }
+        announcement.advance(
+                announcement.progress().with(queries.delivery(cause)), now.plus(WATCH_INTERVAL));
     }
 }

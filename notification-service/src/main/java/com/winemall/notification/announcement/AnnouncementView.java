@@ -19,19 +19,4 @@ record AnnouncementView(
         int recipients,
         int sent,
         int waiting,
-        String changedBy) {
-
-    static AnnouncementView of(Announcement announcement) {
-        var delivery = announcement.progress().delivery();
-        return new AnnouncementView(
-                announcement.id(),
-                announcement.draft(),
-                announcement.status(),
-                announcement.sendAt(),
-                announcement.stopReason(),
-                delivery.recipients(),
-                delivery.sent(),
-                delivery.waiting(),
-                announcement.changedBy());
-    }
-}
+        String changedBy) {}

@@ -32,6 +32,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.springframework.data.domain.PageRequest;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -84,14 +85,18 @@ class DraftController {
     @Operation(summary = "List the announcements")
     @GetMapping
     PageOf<AnnouncementView> list(@Valid Paging paging) {
-        return PageOf.of(announcements.page(paging), paging, announcements::count)
-                .map(AnnouncementView::of);
+        var page = PageRequest.of(paging.page(), paging.size());
+        var newest =
+                paging.after() == null
+                        ? announcements.findByOrderByIdDesc(page)
+                        : announcements.findByIdLessThanOrderByIdDesc(paging.after(), page);
+        return PageOf.of(newest, paging, announcements::count).map(Announcement::view);
     }
 
     @Operation(summary = "Get an announcement")
     @GetMapping("/{id}")
     AnnouncementView one(@PathVariable UUID id) {
-        return AnnouncementView.of(found(id));
+        return found(id).view();
     }
 
     @Operation(summary = "Write the draft of an announcement")
@@ -109,11 +114,11 @@ class DraftController {
                 body,
                 () -> {
                     var created =
-                            announcements.store(
-                                    Announcement.drafted(
+                            announcements.saveAndFlush(
+                                    new Announcement(
                                             new AnnouncementId(ids.next()), body, caller.name()));
                     return ResponseEntity.created(URI.create("/api/announcements/" + created.id()))
-                            .body(AnnouncementView.of(created));
+                            .body(created.view());
                 });
     }
 
@@ -121,10 +126,11 @@ class DraftController {
     @PutMapping("/{id}")
     AnnouncementView replace(@PathVariable UUID id, Caller caller, @Valid @RequestBody Draft body) {
         requireValid(body);
-        return AnnouncementView.of(
-                transaction.execute(_ ->
-                        announcements.store(
-                                Announcement.drafted(lockDraft(id), body, caller.name()))));
+        return transaction.execute(_ -> {
+            var locked = lockDraft(id);
+            locked.redraft(body, caller.name());
+            return announcements.saveAndFlush(locked).view();
+        });
     }
 
     @Operation(summary = "Delete the draft of an announcement")
@@ -194,19 +200,18 @@ class DraftController {
     }
 
     private Announcement found(UUID id) {
-        return announcements.find(new AnnouncementId(id)).orElseThrow(() -> notFound(id));
+        return announcements.findOneById(id).orElseThrow(() -> notFound(id));
     }
 
-    private AnnouncementId lockDraft(UUID id) {
-        var announcement =
-                announcements.lock(new AnnouncementId(id)).orElseThrow(() -> notFound(id));
+    private Announcement lockDraft(UUID id) {
+        var announcement = announcements.findLockedById(id).orElseThrow(() -> notFound(id));
         if (announcement.status() != Announcement.Status.DRAFT) {
             throw new ProblemException(
                     NotificationProblem.ANNOUNCEMENT_NOT_DRAFT,
                     "An announcement in status %s cannot be changed"
                             .formatted(announcement.status()));
         }
-        return announcement.id();
+        return announcement;
     }
 
     static ProblemException notFound(UUID id) {

@@ -53,7 +53,9 @@ class Estimates {
     /// Returns when the mails that wait now, and the announcements that begin earlier, are sent.
     private Instant endOfEarlierMails(AnnouncementId id, Instant sendAt) {
         var end = clock.instant().plus(settings.timeToSend(queries.backlog()));
-        for (var other : announcements.scheduledBy(sendAt)) {
+        for (var other :
+                announcements.findByStatusAndSendAtLessThanEqualOrderBySendAt(
+                        Announcement.Status.SCHEDULED, sendAt)) {
             if (!other.id().equals(id)) {
                 end =
                         later(end, Objects.requireNonNull(other.sendAt()))

@@ -3,7 +3,6 @@ package com.winemall.notification.announcement;
 import static com.winemall.notification.announcement.DraftController.notFound;
 
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.announcement.Announcement.StopReason;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -17,7 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,15 +82,16 @@ class SendingController {
         return change(
                 id,
                 caller,
-                locked ->
-                        switch (locked.status()) {
-                            case DRAFT, SCHEDULED -> locked.scheduled(at, caller.name());
-                            case SENDING, SENT -> locked;
-                            case STOPPED ->
-                                    throw new ProblemException(
-                                            NotificationProblem.ANNOUNCEMENT_NOT_DRAFT,
-                                            "A stopped announcement cannot be sent again; write a new one");
-                        });
+                locked -> {
+                    switch (locked.status()) {
+                        case DRAFT, SCHEDULED -> locked.schedule(at, caller.name());
+                        case SENDING, SENT -> {}
+                        case STOPPED ->
+                                throw new ProblemException(
+                                        NotificationProblem.ANNOUNCEMENT_NOT_DRAFT,
+                                        "A stopped announcement cannot be sent again; write a new one");
+                    }
+                });
     }
 
     /// An announcement that has not begun becomes a draft again.
@@ -101,16 +101,13 @@ class SendingController {
         return change(
                 id,
                 caller,
-                locked ->
-                        switch (locked.status()) {
-                            case SCHEDULED ->
-                                    Announcement.drafted(
-                                            locked.id(), locked.draft(), caller.name());
-                            case SENDING ->
-                                    locked.stopped(
-                                            StopReason.STAFF, caller.name(), clock.instant());
-                            case DRAFT, SENT, STOPPED -> locked;
-                        });
+                locked -> {
+                    switch (locked.status()) {
+                        case SCHEDULED -> locked.redraft(locked.draft(), caller.name());
+                        case SENDING -> locked.stopBy(caller.name(), clock.instant());
+                        case DRAFT, SENT, STOPPED -> {}
+                    }
+                });
     }
 
     /// Advertising has to name its sender and how to reach the sender (Network Act, article 50(4)).
@@ -137,24 +134,23 @@ class SendingController {
         return wanted == null || wanted.isBefore(now) ? now : wanted.truncatedTo(ChronoUnit.MICROS);
     }
 
-    private AnnouncementView change(UUID id, Caller caller, UnaryOperator<Announcement> rule) {
+    private AnnouncementView change(UUID id, Caller caller, Consumer<Announcement> rule) {
         var changed =
-                transaction.execute(_ ->
-                        announcements.store(
-                                rule.apply(
-                                        announcements
-                                                .lock(new AnnouncementId(id))
-                                                .orElseThrow(() -> notFound(id)))));
+                transaction.execute(_ -> {
+                    var locked = announcements.findLockedById(id).orElseThrow(() -> notFound(id));
+                    rule.accept(locked);
+                    return announcements.saveAndFlush(locked);
+                });
         log.atInfo()
                 .addKeyValue("announcementId", id)
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("status", changed.status())
                 .log("announcement scheduled or stopped by staff");
-        return AnnouncementView.of(changed);
+        return changed.view();
     }
 
     private Announcement found(UUID id) {
-        return announcements.find(new AnnouncementId(id)).orElseThrow(() -> notFound(id));
+        return announcements.findOneById(id).orElseThrow(() -> notFound(id));
     }
 
     /// @param sendAt absent for now
