@@ -1,4 +1,4 @@
-# Rendered by ../render from sources 0cce6277c63493e47cf5d08118ceaf93a022c051805ed1643b7dab19c7a0f86b
+# Rendered by ../render from sources 100b743bf0c57611b64b304c1828b812ad69221d4d01738ce5defd8b814a1440
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2672,6 +2672,13 @@ spec:
           app.kubernetes.io/component: service
           app.kubernetes.io/name: coupon-service
   - ports:
+    - port: 8085
+    to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: order-orchestrator
+  - ports:
     - port: 8086
     to:
     - podSelector:
@@ -2688,6 +2695,10 @@ spec:
         matchLabels:
           app.kubernetes.io/component: service
           app.kubernetes.io/name: notification-service
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: service
+          app.kubernetes.io/name: order-orchestrator
     ports:
     - port: 8085
   podSelector:

@@ -16,6 +16,9 @@ spec:
             matchLabels: {app.kubernetes.io/name: gateway, app.kubernetes.io/component: service}
         - podSelector:
             matchLabels: {app.kubernetes.io/name: notification-service, app.kubernetes.io/component: service}
+        # It collects dead letters from all services, including its own.
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: order-orchestrator, app.kubernetes.io/component: service}
       ports:
         - {port: 8085}
   egress:
@@ -39,6 +42,11 @@ spec:
             matchLabels: {app.kubernetes.io/name: coupon-service, app.kubernetes.io/component: service}
       ports:
         - {port: 8084}
+    - to:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: order-orchestrator, app.kubernetes.io/component: service}
+      ports:
+        - {port: 8085}
     - to:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: notification-service, app.kubernetes.io/component: service}

@@ -9,8 +9,6 @@ spring:
 server.port: 8083
 winemall:
   database: orders
-  members.users: ${winemall.services.user-service.address}
-  skus.products: ${winemall.services.product-service.address}
   tracking.carriers:
     cj:
       names: [CJ대한통운, 대한통운, CJ, CJ Logistics]

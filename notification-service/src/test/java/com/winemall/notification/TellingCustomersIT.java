@@ -13,12 +13,12 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.CorrectionTimer;
 import com.winemall.notification.lookup.LookupServer;
-import com.winemall.notification.lookup.Sale;
-import com.winemall.notification.lookup.Wine;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.reminder.ReminderTimer;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
 import jakarta.persistence.EntityManagerFactory;
@@ -79,14 +79,15 @@ class TellingCustomersIT {
         properties.add("winemall.mail.ses.endpoint", SES::uri);
         properties.add("winemall.mail.per-second", () -> 50);
         properties.add("winemall.mail.unsubscribe.secret", () -> TestSettings.SECRET);
-        properties.add("winemall.lookups.orders", SHOP::url);
-        properties.add("winemall.lookups.products", SHOP::url);
+        properties.add("winemall.services.order-service.address", SHOP::url);
+        properties.add("winemall.services.product-service.address", SHOP::url);
     }
 
     @BeforeEach
     void plan_a_release_for_tomorrow() {
         SHOP.isDown = false;
-        SHOP.wines.put(wine, new Wine(wine, LocalizedText.of("Barolo", "바롤로"), 90_000, 1, true));
+        SHOP.wines.put(
+                wine, new WineLookup(wine, LocalizedText.of("Barolo", "바롤로"), 90_000, 1, true));
         opensIn(Duration.ofDays(1));
     }
 
@@ -283,7 +284,8 @@ class TellingCustomersIT {
         await().until(() -> progress(path, "all_written"));
 
         SHOP.wines.put(
-                wine, new Wine(wine, LocalizedText.of("Barolo Riserva", null), 90_000, 1, true));
+                wine,
+                new WineLookup(wine, LocalizedText.of("Barolo Riserva", null), 90_000, 1, true));
         await().until(() -> progress(path, "content::text like '%Riserva%'"));
         assertThat(
                         jdbc.sql(
@@ -356,7 +358,8 @@ class TellingCustomersIT {
                 "{\"sendAt\":\"%s\"}".formatted(now.plus(Duration.ofDays(9))),
                 400);
         call(PUT, path, ADMIN, wines.formatted("좋습니다", ids), 200);
-        SHOP.wines.put(wine, new Wine(wine, LocalizedText.of("Barolo", null), 90_000, 1, false));
+        SHOP.wines.put(
+                wine, new WineLookup(wine, LocalizedText.of("Barolo", null), 90_000, 1, false));
         call(PUT, path + "/sending", ADMIN, "{}", 409);
         SHOP.isDown = true;
         call(PUT, path + "/sending", ADMIN, "{}", 503);
@@ -406,13 +409,13 @@ class TellingCustomersIT {
     private void store(Instant opening, @Nullable String calledOff) {
         SHOP.sales.put(
                 release,
-                new Sale(
+                new SaleLookup(
                         release,
                         true,
                         "Noon",
                         wine,
                         70_000L,
-                        List.of(new Sale.Opening(null, null, opening, false)),
+                        List.of(new SaleLookup.Opening(null, null, opening, false)),
                         opening.plus(Duration.ofHours(6)),
                         Duration.ofSeconds(1),
                         null,

@@ -149,7 +149,7 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
                 .filter(Instruction.class::isInstance);
     }
 
-    private static List<ClassModel> models(Path classes) {
+    static List<ClassModel> models(Path classes) {
         try (var files = Files.walk(classes)) {
             List<ClassModel> models = new ArrayList<>();
             for (var file : files.filter(it -> it.toString().endsWith(".class")).toList()) {

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.winemall.settings.ServiceKeys;
+import com.winemall.starter.calls.ShopService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.constant.ClassDesc;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Facts about a service, from its settings and class files.
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
 /// @param database of the service, or empty
 /// @param settings all its settings
 /// @param loopback settings with a default on localhost, and that default
-/// @param asks services whose addresses it uses
+/// @param asks the services that it calls
 /// @param kafka its use of Kafka; none for the gateway
 record ServiceCode(
         String name,
@@ -41,8 +43,6 @@ record ServiceCode(
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([a-z.-]+)");
-    private static final Pattern ADDRESS =
-            Pattern.compile("winemall\\.services\\.([a-z-]+)\\.address");
     private static final Pattern LOOPBACK = Pattern.compile("127\\.0\\.0\\.1|localhost");
 
     static ServiceCode of(String name) {
@@ -64,7 +64,7 @@ record ServiceCode(
                 values.getOrDefault("winemall.database", ""),
                 settings(values, metadata),
                 loopback(values, metadata),
-                asks(name, values, metadata),
+                asks(name, isService, classes),
                 KafkaUse.of(name, classes));
     }
 
@@ -98,8 +98,7 @@ record ServiceCode(
             Map<String, String> values, List<JsonNode> metadata) {
         Map<String, String> loopback = new TreeMap<>();
         values.forEach((name, value) -> {
-            // An address with the service's own port is the service itself.
-            if (LOOPBACK.matcher(value).find() && !value.contains("${server.port}")) {
+            if (LOOPBACK.matcher(value).find()) {
                 loopback.put(name, value);
             }
         });
@@ -115,18 +114,24 @@ record ServiceCode(
         return loopback;
     }
 
-    /// Services whose addresses are used in its settings. All but user-service itself fetch the
-    /// token keys from user-service.
-    private static Set<String> asks(
-            String name, Map<String, String> values, List<JsonNode> metadata) {
-        Set<String> asks = new TreeSet<>();
-        values.values()
-                .forEach(value ->
-                        ADDRESS.matcher(value).results().forEach(it -> asks.add(it.group(1))));
-        metadata.stream()
-                .map(property -> ADDRESS.matcher(property.path("name").asText()))
-                .filter(Matcher::matches)
-                .forEach(it -> asks.add(it.group(1)));
+    /// A service calls each [ShopService] that its code names, and all of them if it lists them.
+    /// The gateway calls all. All but user-service itself fetch the token keys from user-service.
+    private static Set<String> asks(String name, boolean isService, Path classes) {
+        Set<String> named = new TreeSet<>();
+        var services = ClassDesc.of(ShopService.class.getName());
+        for (var model : KafkaUse.models(classes)) {
+            for (var entry : model.constantPool()) {
+                if (entry instanceof MemberRefEntry member && member.owner().matches(services)) {
+                    named.add(member.name().stringValue());
+                }
+            }
+        }
+        Set<String> asks = new TreeSet<>(Set.of(ShopService.USERS.id()));
+        for (var service : ShopService.values()) {
+            if (!isService || named.contains("values") || named.contains(service.name())) {
+                asks.add(service.id());
+            }
+        }
         if (name.equals("user-service")) {
             asks.remove(name);
         }

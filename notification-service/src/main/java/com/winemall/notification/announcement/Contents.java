@@ -5,8 +5,9 @@ import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
 import com.winemall.notification.lookup.Lookups;
-import com.winemall.notification.lookup.Sale;
-import com.winemall.notification.lookup.Wine;
+import com.winemall.notification.lookup.SaleContents;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.starter.web.ProblemException;
 import java.util.List;
 import java.util.Optional;
@@ -37,14 +38,14 @@ class Contents {
                                     .map(wine ->
                                             content(
                                                     draft,
-                                                    List.of(sale.shown(wine)),
+                                                    List.of(SaleContents.shown(sale, wine)),
                                                     announced(sale))));
         }
         var wines =
                 draft.wines().stream()
                         .flatMap(id -> lookups.wine(id).stream())
-                        .filter(Wine::forSale)
-                        .map(wine -> wine.shownAt(wine.price()))
+                        .filter(WineLookup::forSale)
+                        .map(wine -> SaleContents.shownAt(wine, wine.price()))
                         .toList();
         return wines.isEmpty() ? Optional.empty() : Optional.of(content(draft, wines, null));
     }
@@ -60,14 +61,14 @@ class Contents {
                                 "Choose a sale that is planned or open, or wines that are on sale"));
     }
 
-    static AnnouncedSale announced(Sale sale) {
+    static AnnouncedSale announced(SaleLookup sale) {
         return new AnnouncedSale(
                 sale.id(),
                 sale.release(),
                 sale.firstOpening(),
                 sale.openings().size() > 1 ? sale.lastOpening() : null,
                 sale.endsAt(),
-                sale.limits(),
+                SaleContents.limits(sale),
                 sale.lotteryBefore(sale.firstOpening()));
     }
 

@@ -6,11 +6,12 @@ import com.winemall.notification.announcement.AnnouncedSales.Told;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.lookup.Lookups;
-import com.winemall.notification.lookup.Sale;
+import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
 import com.winemall.settings.Messages;
+import com.winemall.starter.calls.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.util.List;
@@ -74,13 +75,13 @@ public class CorrectionTimer {
                                         it -> correct(before, it), () -> end(before))));
     }
 
-    private Optional<NoticeMail.Announcement> correction(Sale sale) {
+    private Optional<NoticeMail.Announcement> correction(SaleLookup sale) {
         return lookups.wine(sale.productId())
                 .map(wine ->
                         new NoticeMail.Announcement(
                                 TEXTS.inAllLanguages("moved.subject", wine.title()),
                                 TEXTS.inAllLanguages("moved.message"),
-                                List.of(sale.shown(wine)),
+                                List.of(SaleContents.shown(sale, wine)),
                                 Contents.announced(sale),
                                 false));
     }

@@ -4,17 +4,12 @@ import com.winemall.notification.content.StaffMail.DeadLetters;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
-import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.calls.Instances;
-import com.winemall.starter.web.HttpTimeouts;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.deadletter.WaitingLettersApi;
 import jakarta.validation.constraints.NotBlank;
-import jakarta.validation.constraints.NotEmpty;
-import java.net.URI;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +19,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.validation.annotation.Validated;
-import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
 /// Asks all services for their dead letters, and writes a mail to operations within a minute of the
@@ -33,26 +27,20 @@ import org.springframework.web.client.RestClientException;
 class DeadLetterDigest {
 
     private static final Logger log = LoggerFactory.getLogger(DeadLetterDigest.class);
-    private static final HttpTimeouts TIMEOUTS =
-            new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
-    private final RestClient http;
+    private final ServiceClients clients;
     private final Mails mails;
     private final DigestSettings settings;
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
 
     DeadLetterDigest(
-            RestClient.Builder http,
-            ServiceKeys keys,
+            ServiceClients clients,
             Mails mails,
             DigestSettings settings,
             TransactionOperations transaction,
             JdbcClient jdbc) {
-        this.http =
-                http.requestFactory(TIMEOUTS.requests())
-                        .defaultHeader(ServiceKeys.HEADER, keys.sent())
-                        .build();
+        this.clients = clients;
         this.mails = mails;
         this.settings = settings;
         this.transaction = transaction;
@@ -77,36 +65,31 @@ class DeadLetterDigest {
     private DeadLetters count() {
         List<DeadLetters.Waiting> waiting = new ArrayList<>();
         List<String> unasked = new ArrayList<>();
-        settings.services()
-                .forEach((service, instances) -> {
-                    try {
-                        waiting.addAll(ask(service, instances));
-                    } catch (RestClientException e) {
-                        log.atWarn()
-                                .addKeyValue("target", service)
-                                .addKeyValue("reason", e.toString())
-                                .log("dead letters could not be counted");
-                        unasked.add(service);
-                    }
-                });
+        for (var service : ShopService.values()) {
+            try {
+                waiting.addAll(ask(service));
+            } catch (RestClientException e) {
+                log.atWarn()
+                        .addKeyValue("target", service.id())
+                        .addKeyValue("reason", e.toString())
+                        .log("dead letters could not be counted");
+                unasked.add(service.id());
+            }
+        }
         int total = waiting.stream().mapToInt(DeadLetters.Waiting::letters).sum();
         return new DeadLetters(total, waiting, unasked);
     }
 
-    private List<DeadLetters.Waiting> ask(String service, Instances instances) {
-        var answer =
-                instances.ask(address ->
-                        http.get()
-                                .uri(URI.create(address + "/actuator/deadletters"))
-                                .retrieve()
-                                .body(Answer.class));
-        if (answer == null) {
-            throw new RestClientException("the answer is empty");
-        }
+    private List<DeadLetters.Waiting> ask(ShopService service) {
+        var answer = clients.withServiceKey(WaitingLettersApi.class, service).waiting();
         return answer.waiting().stream()
                 .map(it ->
                         new DeadLetters.Waiting(
-                                service, it.topic(), it.consumer(), it.waiting(), it.oldestAt()))
+                                service.id(),
+                                it.topic(),
+                                it.consumer(),
+                                Math.toIntExact(it.waiting()),
+                                it.oldestAt()))
                 .toList();
     }
 
@@ -127,14 +110,8 @@ class DeadLetterDigest {
         }
     }
 
-    private record Answer(List<Waiting> waiting) {}
-
-    private record Waiting(String topic, String consumer, int waiting, Instant oldestAt) {}
-
     /// @param operationsAddress recipient of the mail
-    /// @param services addresses of all services, by name
     @Validated
     @ConfigurationProperties("winemall.dead-letter-digest")
-    record DigestSettings(
-            @NotBlank String operationsAddress, @NotEmpty Map<String, Instances> services) {}
+    record DigestSettings(@NotBlank String operationsAddress) {}
 }

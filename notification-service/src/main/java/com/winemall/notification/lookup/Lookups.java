@@ -2,23 +2,21 @@ package com.winemall.notification.lookup;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.calls.api.SaleLookupApi;
+import com.winemall.starter.calls.api.WineLookup;
+import com.winemall.starter.calls.api.WineLookupApi;
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;
-import jakarta.validation.constraints.NotNull;
-import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.stereotype.Component;
-import org.springframework.validation.annotation.Validated;
 import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
 /// Asks order-service about sales, and product-service about wines. No Kafka listener and no mail
@@ -29,48 +27,41 @@ import org.springframework.web.client.RestClientException;
 public class Lookups {
 
     private static final Logger log = LoggerFactory.getLogger(Lookups.class);
-    private static final HttpTimeouts TIMEOUTS =
-            new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
-    private final LookupSettings settings;
-    private final RestClient http;
+    private final ServiceClients clients;
 
-    Lookups(LookupSettings settings, RestClient.Builder builder, ServiceKeys keys) {
-        this.settings = settings;
-        this.http =
-                builder.requestFactory(TIMEOUTS.requests())
-                        .defaultHeader(ServiceKeys.HEADER, keys.sent())
-                        .build();
+    Lookups(ServiceClients clients) {
+        this.clients = clients;
     }
 
     /// Returns the releases that are planned or open.
-    public List<Sale> currentReleases() {
-        return List.of(find(settings.orders(), "/lookups/releases", Sale[].class).orElseThrow());
+    public List<SaleLookup> currentReleases() {
+        return find("releases", () -> sales().currentReleases()).orElseThrow();
     }
 
     /// Returns empty if there is no such sale, or it was deleted.
-    public Optional<Sale> sale(SaleId id) {
-        return find(settings.orders(), "/lookups/sales/" + id, Sale.class);
+    public Optional<SaleLookup> sale(SaleId id) {
+        return find(id, () -> sales().one(id.value()));
     }
 
     /// Returns empty if there is no such wine.
-    public Optional<Wine> wine(ProductId id) {
-        return find(settings.products(), "/lookups/wines/" + id, Wine.class);
+    public Optional<WineLookup> wine(ProductId id) {
+        var wines = clients.withServiceKey(WineLookupApi.class, ShopService.PRODUCTS);
+        return find(id, () -> wines.one(id.value()));
     }
 
-    private <T> Optional<T> find(Instances service, String path, Class<T> type) {
+    private SaleLookupApi sales() {
+        return clients.withServiceKey(SaleLookupApi.class, ShopService.ORDERS);
+    }
+
+    private static <T> Optional<T> find(Object wanted, Supplier<T> call) {
         try {
-            return Optional.of(
-                    service.ask(address ->
-                            http.get()
-                                    .uri(URI.create(address + path))
-                                    .retrieve()
-                                    .requiredBody(type)));
+            return Optional.of(call.get());
         } catch (HttpClientErrorException.NotFound _) {
             return Optional.empty();
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("path", path)
+                    .addKeyValue("wanted", wanted)
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
                     .log("sale or wine not looked up");
             throw new ProblemException(
@@ -78,10 +69,4 @@ public class Lookups {
                     "The sale or the wine could not be read; try again in a moment");
         }
     }
-
-    /// @param orders the addresses of order-service
-    /// @param products the addresses of product-service
-    @Validated
-    @ConfigurationProperties("winemall.lookups")
-    record LookupSettings(@NotNull Instances orders, @NotNull Instances products) {}
 }

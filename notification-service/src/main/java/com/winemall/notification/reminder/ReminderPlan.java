@@ -3,11 +3,12 @@ package com.winemall.notification.reminder;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.lookup.Sale;
-import com.winemall.notification.lookup.Wine;
+import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// time, from a mail or from asking for the reminder, is told at once when it changes.
 ///
 /// @param timeToSend how long the reminders of all customers take at the shop's rate
-record ReminderPlan(Sale release, Duration timeToSend, Instant now) {
+record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
 
     /// How long before the lottery or the opening the last reminder should have been sent.
     static final Duration LEAD = Duration.ofMinutes(15);
@@ -88,16 +89,16 @@ record ReminderPlan(Sale release, Duration timeToSend, Instant now) {
         return release.calledOff() != null || now.isBefore(earliest.at());
     }
 
-    Mail mail(MailId id, Wanted wanted, Wine wine) {
+    Mail mail(MailId id, Wanted wanted, WineLookup wine) {
         var customer = wanted.customer();
         var opensAt = openingFor(customer).at();
         var content =
                 new NoticeMail.ReleaseReminder(
                         release.id(),
-                        release.shown(wine),
+                        SaleContents.shown(release, wine),
                         opensAt,
                         release.lotteryBefore(opensAt),
-                        release.limits(),
+                        SaleContents.limits(release),
                         !now.isBefore(opensAt),
                         wanted.moved(),
                         customer.requested());
@@ -114,11 +115,11 @@ record ReminderPlan(Sale release, Duration timeToSend, Instant now) {
         return release + "/reminder/";
     }
 
-    private Sale.Opening openingFor(Interested customer) {
+    private SaleLookup.Opening openingFor(Interested customer) {
         return release.openingFor(customer.grade(), customer.groups(), customer.since());
     }
 
-    private boolean isDue(Sale.Opening opening) {
+    private boolean isDue(SaleLookup.Opening opening) {
         var from = opening.at().minus(release.lottery()).minus(LEAD).minus(timeToSend);
         return !opening.blocked() && !now.isBefore(from);
     }

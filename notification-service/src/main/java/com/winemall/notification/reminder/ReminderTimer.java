@@ -4,8 +4,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.lookup.Lookups;
-import com.winemall.notification.lookup.Sale;
-import com.winemall.notification.lookup.Wine;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailSettings;
@@ -13,6 +11,8 @@ import com.winemall.notification.mail.Mails;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
 import com.winemall.notification.reminder.ReminderPlan.Written;
 import com.winemall.notification.reminder.Reminders.Watched;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
@@ -65,7 +65,7 @@ public class ReminderTimer {
         try {
             var current = lookups.currentReleases().stream().filter(it -> !it.over()).toList();
             current.forEach(this::remind);
-            var ids = current.stream().map(Sale::id).collect(Collectors.toSet());
+            var ids = current.stream().map(SaleLookup::id).collect(Collectors.toSet());
             reminders.watched().stream().filter(it -> !ids.contains(it.id())).forEach(this::end);
         } catch (ProblemException _) {
             // Lookups has logged the cause.
@@ -73,10 +73,11 @@ public class ReminderTimer {
         }
     }
 
-    private void remind(Sale release) {
+    private void remind(SaleLookup release) {
         long interested = reminders.countInterested(release.id(), release.productId());
         var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
-        var wine = interested > 0 ? lookups.wine(release.productId()) : Optional.<Wine>empty();
+        var wine =
+                interested > 0 ? lookups.wine(release.productId()) : Optional.<WineLookup>empty();
         transaction.executeWithoutResult(_ -> {
             reminders.watch(release);
             var written = reminders.written(release.id());
@@ -87,7 +88,7 @@ public class ReminderTimer {
         });
     }
 
-    private void write(ReminderPlan plan, Wine wine, List<Wanted> due) {
+    private void write(ReminderPlan plan, WineLookup wine, List<Wanted> due) {
         var written =
                 mails.write(due.stream().map(it -> plan.mail(mails.newId(), it, wine)).toList());
         if (!written.isEmpty()) {
@@ -106,13 +107,15 @@ public class ReminderTimer {
             // It was planned after the list of current releases was read.
             return;
         }
-        var lastOpening = release.map(Sale::lastOpening).orElse(watched.lastOpening());
+        var lastOpening = release.map(SaleLookup::lastOpening).orElse(watched.lastOpening());
         var calledOff =
                 clock.instant().isBefore(lastOpening)
                         ? new OfferMail.EventCalledOff(
                                 watched.name(),
-                                release.map(Sale::calledOff).orElse(null),
-                                lookups.wine(watched.productId()).map(Wine::title).orElse(null))
+                                release.map(SaleLookup::calledOff).orElse(null),
+                                lookups.wine(watched.productId())
+                                        .map(WineLookup::title)
+                                        .orElse(null))
                         : null;
         var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
         transaction.executeWithoutResult(_ -> {

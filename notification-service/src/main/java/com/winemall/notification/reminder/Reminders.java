@@ -7,10 +7,10 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.lookup.Sale;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.starter.calls.api.SaleLookup;
 import com.winemall.tokens.Grade;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -65,7 +65,7 @@ public class Reminders {
 
     /// Stores the present state of a release, and locks its row against other instances. Customers
     /// can still ask for reminders meanwhile.
-    void watch(Sale release) {
+    void watch(SaleLookup release) {
         jdbc.sql(
                         """
                         insert into watched_release (id, name, product_id, last_opening, openings)
@@ -182,14 +182,14 @@ public class Reminders {
         var grade = Grade.valueOf(row.getString("grade"));
         var groups = Set.copyOf(List.of((UUID[]) row.getArray("groups").getArray()));
         var json = row.getString("openings");
-        var seen = json == null ? null : List.of(JSON.readValue(json, Sale.Opening[].class));
+        var seen = json == null ? null : List.of(JSON.readValue(json, SaleLookup.Opening[].class));
         return new Interested(
                 customer(row),
                 since,
                 grade,
                 groups,
                 row.getBoolean("requested"),
-                seen == null ? null : Sale.openingAmong(seen, grade, groups, since).at());
+                seen == null ? null : SaleLookup.openingAmong(seen, grade, groups, since).at());
     }
 
     List<Written> written(SaleId release) {

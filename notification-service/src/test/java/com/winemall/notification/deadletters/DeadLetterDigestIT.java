@@ -36,7 +36,7 @@ import org.springframework.test.context.TestPropertySource;
 @Tag("slow")
 class DeadLetterDigestIT {
 
-    private static final String ADDRESS_OF = "winemall.dead-letter-digest.services.";
+    private static final String ADDRESS_OF = "winemall.services.%s.address";
     private static final SesServer SES = new SesServer();
     private static final AtomicReference<String> ORDERS = new AtomicReference<>(waiting());
     private static final HttpServer SERVICES = serve();
@@ -59,11 +59,11 @@ class DeadLetterDigestIT {
                         "product-service",
                         "order-orchestrator",
                         "notification-service")) {
-            properties.add(ADDRESS_OF + service, () -> here + "/none");
+            properties.add(ADDRESS_OF.formatted(service), () -> here + "/none");
         }
-        properties.add(ADDRESS_OF + "order-service", () -> here);
+        properties.add(ADDRESS_OF.formatted("order-service"), () -> here);
         // No server listens there.
-        properties.add(ADDRESS_OF + "coupon-service", () -> "http://127.0.0.1:1");
+        properties.add(ADDRESS_OF.formatted("coupon-service"), () -> "http://127.0.0.1:1");
     }
 
     @Test

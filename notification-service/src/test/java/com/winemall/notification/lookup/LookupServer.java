@@ -5,6 +5,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.settings.ServiceKeys;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.test.TestTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// Stands in for the lookups of order-service and product-service.
 public final class LookupServer {
 
-    public final Map<SaleId, Sale> sales = new ConcurrentHashMap<>();
-    public final Map<ProductId, Wine> wines = new ConcurrentHashMap<>();
+    public final Map<SaleId, SaleLookup> sales = new ConcurrentHashMap<>();
+    public final Map<ProductId, WineLookup> wines = new ConcurrentHashMap<>();
     public volatile boolean isDown;
 
     private final HttpServer server;

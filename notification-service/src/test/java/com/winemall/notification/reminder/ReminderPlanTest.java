@@ -7,12 +7,13 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.lookup.Sale;
-import com.winemall.notification.lookup.Sale.Opening;
-import com.winemall.notification.lookup.Wine;
+import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.starter.calls.api.SaleLookup;
+import com.winemall.starter.calls.api.SaleLookup.Opening;
+import com.winemall.starter.calls.api.WineLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,8 @@ class ReminderPlanTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final SaleId RELEASE = new SaleId(new UUID(1, 1));
     private static final MailId MAIL = new MailId(new UUID(4, 1));
-    private static final Wine WINE =
-            new Wine(
+    private static final WineLookup WINE =
+            new WineLookup(
                     new ProductId(new UUID(2, 1)),
                     LocalizedText.of("Barolo", null),
                     90_000,
@@ -65,7 +66,7 @@ class ReminderPlanTest {
                 .isEqualTo(
                         new NoticeMail.ReleaseReminder(
                                 RELEASE,
-                                WINE.shownAt(70_000),
+                                SaleContents.shownAt(WINE, 70_000),
                                 NOON,
                                 minutes(-10),
                                 null,
@@ -192,7 +193,7 @@ class ReminderPlanTest {
         return ReminderPlan.toDelete(plan.wanted(customers, written), written);
     }
 
-    private static ReminderPlan at(int minutes, Sale release) {
+    private static ReminderPlan at(int minutes, SaleLookup release) {
         return new ReminderPlan(release, Duration.ZERO, minutes(minutes));
     }
 
@@ -204,12 +205,12 @@ class ReminderPlanTest {
         return new Opening(null, null, at, false);
     }
 
-    private static Sale release(Opening... openings) {
+    private static SaleLookup release(Opening... openings) {
         return release(Duration.ofSeconds(1), openings);
     }
 
-    private static Sale release(Duration lottery, Opening... openings) {
-        return new Sale(
+    private static SaleLookup release(Duration lottery, Opening... openings) {
+        return new SaleLookup(
                 RELEASE,
                 true,
                 "Noon",

@@ -1,6 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.calls.api.DirectoryApi.Only;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +23,6 @@ public interface MemberDirectory {
     ///
     /// @param ids at most 100
     List<Account> accounts(List<CustomerId> ids, String authorization);
-
-    /// Narrows the list by the consent to advertising, or to imported accounts that are unclaimed.
-    enum Only {
-        CONSENTING,
-        NOT_CONSENTING,
-        UNCLAIMED
-    }
 
     /// @param total how many members match, whatever the limit
     record Matches(List<CustomerId> ids, long total) {}

@@ -1,28 +1,18 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.calls.api.SkuApi;
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;
-import jakarta.validation.constraints.NotNull;
-import java.net.URI;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
-import org.springframework.validation.annotation.Validated;
-import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
 /// Looks the numbers up in product-service, with the operator's token. Only reports and workbooks
@@ -32,29 +22,22 @@ class ProductServiceSkus implements Skus {
 
     private static final Logger log = LoggerFactory.getLogger(ProductServiceSkus.class);
 
-    private static final HttpTimeouts TIMEOUTS =
-            new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(4));
+    private final ServiceClients clients;
 
-    /// The most that product-service takes in one request.
-    private static final int ASKED_AT_ONCE = 1_000;
-
-    private final Instances products;
-    private final RestClient http;
-
-    ProductServiceSkus(Settings settings, RestClient.Builder builder) {
-        this.products = settings.products();
-        this.http = builder.requestFactory(TIMEOUTS.requests()).build();
+    ProductServiceSkus(ServiceClients clients) {
+        this.clients = clients;
     }
 
     @Override
     public Map<ProductId, String> of(Collection<ProductId> wines, String authorization) {
+        var products = clients.withToken(SkuApi.class, ShopService.PRODUCTS, authorization);
         try {
             return wines.stream()
                     .distinct()
-                    .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
-                    .map(some -> products.ask(at -> post(at, some, authorization)))
-                    .flatMap(Arrays::stream)
-                    .collect(Collectors.toMap(it -> new ProductId(it.id()), Found::sku));
+                    .map(ProductId::value)
+                    .gather(Gatherers.windowFixed(SkuApi.IDS_MAX))
+                    .flatMap(some -> products.skus(new SkuApi.SkuLookup(some)).stream())
+                    .collect(Collectors.toMap(it -> new ProductId(it.id()), SkuApi.WineSku::sku));
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
@@ -64,21 +47,4 @@ class ProductServiceSkus implements Skus {
                     "product-service did not tell the numbers of these wines; try again in a moment");
         }
     }
-
-    private Found[] post(URI address, List<ProductId> ids, String authorization) {
-        return http.post()
-                .uri(address + "/api/products/sku-lookups")
-                .header(HttpHeaders.AUTHORIZATION, authorization)
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(Map.of("ids", ids))
-                .retrieve()
-                .requiredBody(Found[].class);
-    }
-
-    record Found(UUID id, String sku) {}
-
-    /// @param products the addresses of product-service
-    @Validated
-    @ConfigurationProperties("winemall.skus")
-    record Settings(@NotNull Instances products) {}
 }

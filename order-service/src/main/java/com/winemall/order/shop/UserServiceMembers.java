@@ -1,33 +1,28 @@
 package com.winemall.order.shop;
 
+import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.shop.Members.Member;
-import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.ShopService;
+import com.winemall.starter.calls.api.DirectoryApi;
+import com.winemall.starter.calls.api.DirectoryApi.Only;
+import com.winemall.starter.calls.api.MemberLookupApi;
+import com.winemall.starter.calls.api.MemberLookupApi.Lookup;
+import com.winemall.starter.calls.api.Profile;
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.HttpTimeouts;
 import com.winemall.starter.web.ProblemException;
-import jakarta.validation.constraints.NotNull;
-import java.net.URI;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
-import org.springframework.validation.annotation.Validated;
-import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /// Looks members up in user-service, with the operator's token. Only requests of staff use it, so
 /// customers' requests and timers do not depend on user-service.
@@ -36,29 +31,24 @@ class UserServiceMembers implements Members, MemberDirectory {
 
     private static final Logger log = LoggerFactory.getLogger(UserServiceMembers.class);
 
-    private static final HttpTimeouts TIMEOUTS =
-            new HttpTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(4));
-
     /// Lookups are split into requests of this size, so that even the longest addresses stay within
     /// the size limit of a request's body.
     private static final int ASKED_AT_ONCE = 500;
 
-    private final Instances users;
-    private final RestClient http;
+    private final ServiceClients clients;
 
-    UserServiceMembers(Settings settings, RestClient.Builder builder) {
-        this.users = settings.users();
-        this.http = builder.requestFactory(TIMEOUTS.requests()).build();
+    UserServiceMembers(ServiceClients clients) {
+        this.clients = clients;
     }
 
     @Override
     public List<Member> withEmails(Collection<String> emails, String authorization) {
-        return ask("emails", emails, authorization);
+        return ask(emails, some -> new Lookup(some, null), authorization);
     }
 
     @Override
     public List<Member> withIds(Collection<CustomerId> ids, String authorization) {
-        return ask("ids", ids, authorization);
+        return ask(uuids(ids), some -> new Lookup(null, some), authorization);
     }
 
     @Override
@@ -68,47 +58,56 @@ class UserServiceMembers implements Members, MemberDirectory {
             boolean byName,
             @Nullable Integer limit,
             String authorization) {
-        var path =
-                UriComponentsBuilder.fromPath("/api/users/directory/ids")
-                        .queryParamIfPresent("group", Optional.ofNullable(group))
-                        .queryParamIfPresent("only", Optional.ofNullable(only))
-                        .queryParamIfPresent("limit", Optional.ofNullable(limit))
-                        .queryParam("byName", byName)
-                        .toUriString();
-        return call(at ->
-                http.get()
-                        .uri(at + path)
-                        .header(HttpHeaders.AUTHORIZATION, authorization)
-                        .retrieve()
-                        .requiredBody(Matches.class));
+        var filter = new DirectoryApi.MemberFilter(group, only, byName, limit);
+        var found = call(() -> directory(authorization).matchingMembers(filter));
+        return new Matches(found.ids().stream().map(CustomerId::new).toList(), found.total());
     }
 
     @Override
     public List<Account> accounts(List<CustomerId> ids, String authorization) {
-        return List.of(
-                post(
-                        "/api/users/directory/entries",
-                        Map.of("ids", ids),
-                        authorization,
-                        Account[].class));
-    }
-
-    private List<Member> ask(String field, Collection<?> values, String authorization) {
-        return values.stream()
-                .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
-                .map(some ->
-                        post(
-                                "/api/users/lookups",
-                                Map.of(field, some),
-                                authorization,
-                                Member[].class))
-                .flatMap(Arrays::stream)
+        var wanted = new DirectoryApi.WantedEntries(uuids(ids));
+        return call(() -> directory(authorization).directoryEntries(wanted)).stream()
+                .map(UserServiceMembers::account)
                 .toList();
     }
 
-    private <T> T call(Function<URI, T> request) {
+    private DirectoryApi directory(String authorization) {
+        return clients.withToken(DirectoryApi.class, ShopService.USERS, authorization);
+    }
+
+    private <T> List<Member> ask(
+            Collection<T> values, Function<List<T>, Lookup> lookup, String authorization) {
+        var users = clients.withToken(MemberLookupApi.class, ShopService.USERS, authorization);
+        return values.stream()
+                .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
+                .flatMap(some -> call(() -> users.lookUp(lookup.apply(some))).stream())
+                .map(UserServiceMembers::member)
+                .toList();
+    }
+
+    private static Member member(Profile it) {
+        return new Member(
+                it.id(), it.email(), it.name(), it.emailConfirmed(), it.adult(), it.unclaimed());
+    }
+
+    private static Account account(DirectoryApi.DirectoryEntry it) {
+        return new Account(
+                new CustomerId(it.id()),
+                it.email(),
+                it.name(),
+                it.groups().stream().map(CustomerGroupId::value).toList(),
+                it.note(),
+                it.unclaimed(),
+                it.consenting());
+    }
+
+    private static List<UUID> uuids(Collection<CustomerId> ids) {
+        return ids.stream().map(CustomerId::value).toList();
+    }
+
+    private static <T> T call(Supplier<T> request) {
         try {
-            return users.ask(request);
+            return request.get();
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
@@ -118,20 +117,4 @@ class UserServiceMembers implements Members, MemberDirectory {
                     "user-service did not tell who these customers are; try again in a moment");
         }
     }
-
-    private <T> T post(String path, Object body, String authorization, Class<T> answer) {
-        return call(at ->
-                http.post()
-                        .uri(at + path)
-                        .header(HttpHeaders.AUTHORIZATION, authorization)
-                        .contentType(MediaType.APPLICATION_JSON)
-                        .body(body)
-                        .retrieve()
-                        .requiredBody(answer));
-    }
-
-    /// @param users the addresses of user-service
-    @Validated
-    @ConfigurationProperties("winemall.members")
-    record Settings(@NotNull Instances users) {}
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.calls.Instances;
+import com.winemall.starter.calls.ServiceClients;
+import com.winemall.starter.calls.api.DirectoryApi.Only;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.test.ScriptedServer;
@@ -22,8 +24,8 @@ class UserServiceMembersTest {
     @AutoClose private final ScriptedServer users = new ScriptedServer();
     private final UserServiceMembers members =
             new UserServiceMembers(
-                    new UserServiceMembers.Settings(Instances.valueOf(users.url())),
-                    RestClient.builder());
+                    new ServiceClients(
+                            _ -> Instances.valueOf(users.url()), "key", RestClient.builder()));
 
     @Test
     void a_long_list_is_asked_for_in_parts_with_the_token_of_the_operator() {
@@ -66,7 +68,7 @@ class UserServiceMembersTest {
                 """
                         .formatted(id));
 
-        assertThat(members.matching(null, MemberDirectory.Only.UNCLAIMED, true, 1, "Bearer x"))
+        assertThat(members.matching(null, Only.UNCLAIMED, true, 1, "Bearer x"))
                 .isEqualTo(new MemberDirectory.Matches(List.of(id), 7));
         assertThat(members.accounts(List.of(id), "Bearer x"))
                 .containsExactly(

@@ -3,16 +3,16 @@ package com.winemall.product.catalogue;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
+import com.winemall.starter.calls.api.WineLookup;
+import com.winemall.starter.calls.api.WineLookupApi;
 import java.time.Clock;
 import java.util.UUID;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Tells notification-service what reminders and announcements say about a wine (ADR 67). The path
 /// has no route from outside, and it also answers in a shop that shows its wines only to adults.
 @RestController
-class WineLookupController {
+class WineLookupController implements WineLookupApi {
 
     private final ProductQueries queries;
     private final Clock clock;
@@ -22,8 +22,8 @@ class WineLookupController {
         this.clock = clock;
     }
 
-    @GetMapping("/lookups/wines/{id}")
-    WineLookup one(@PathVariable UUID id) {
+    @Override
+    public WineLookup one(UUID id) {
         var wine =
                 queries.find(new ProductId(id), clock.instant())
                         .orElseThrow(() -> ProductProblem.notFound(id));
@@ -34,9 +34,4 @@ class WineLookupController {
                 wine.packSize(),
                 wine.forSale());
     }
-
-    /// @param price of one unit in minor units
-    /// @param packSize the bottles in one unit
-    record WineLookup(
-            ProductId id, LocalizedText title, long price, int packSize, boolean forSale) {}
 }

@@ -2,6 +2,7 @@ package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
+import com.winemall.starter.calls.api.Profile;
 import com.winemall.starter.idempotency.Idempotency;
 import com.winemall.starter.idempotency.TakesIdempotencyKey;
 import com.winemall.starter.secret.Secret;
@@ -18,11 +19,11 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
 import com.winemall.user.member.LeaveHandler;
 import com.winemall.user.member.MailAddress;
+import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
-import com.winemall.user.member.Profile;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.PasswordLength;
@@ -144,14 +145,14 @@ class MemberController {
         confirmEmail.request(member, wanted.email());
         log.atInfo().addKeyValue("customerId", member.id()).log("member registered");
         return ResponseEntity.created(URI.create("/api/users/" + member.id()))
-                .body(Profile.of(member));
+                .body(member.profile());
     }
 
     @Operation(summary = "Get the member's profile")
     @GetMapping("/me")
     Profile own(Caller caller) {
         return members.findOneById(caller.id().value())
-                .map(Profile::of)
+                .map(Member::profile)
                 .orElseThrow(AccountDeleted::new);
     }
 
@@ -168,7 +169,7 @@ class MemberController {
     Profile one(Caller caller, @PathVariable UUID id) {
         return members.findOneById(id)
                 .filter(_ -> caller.isStaff() || caller.id().value().equals(id))
-                .map(Profile::of)
+                .map(Member::profile)
                 .orElseThrow(() ->
                         new ProblemException(
                                 CommonProblem.NOT_FOUND, "No member has the id " + id));
@@ -179,13 +180,13 @@ class MemberController {
     Profile update(
             Caller caller, @Valid @RequestBody UpdateProfile update, HttpServletRequest request) {
         if (update.password() == null) {
-            return Profile.of(updateProfile.handle(caller.id(), update));
+            return updateProfile.handle(caller.id(), update).profile();
         }
         if (update.currentPassword() == null) {
             throw ProblemException.invalid("currentPassword", "is required to change the password");
         }
         var verified = verifier.verify(caller, update.currentPassword(), request);
-        return Profile.of(updateProfile.handle(verified, update, update.password()));
+        return updateProfile.handle(verified, update, update.password()).profile();
     }
 
     @Operation(summary = "Delete the member's account")

@@ -1,12 +1,12 @@
 package com.winemall.user.consent;
 
+import com.winemall.starter.calls.api.Profile;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.Members;
-import com.winemall.user.member.Profile;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -47,7 +47,7 @@ class AdvertisingController {
     Profile decideOnAdvertising(Caller caller, @Valid @RequestBody AdvertisingWish body) {
         var member = members.findLockedById(caller.id().value()).orElseThrow(AccountDeleted::new);
         consents.decide(member, body.agreed(), Source.ACCOUNT);
-        return Profile.of(member);
+        return member.profile();
     }
 
     /// Only leads to a page that asks, because virus scanners open the links in mails.

@@ -1,11 +1,11 @@
 package com.winemall.user.identity;
 
+import com.winemall.starter.calls.api.Profile;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.Profile;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -57,7 +57,7 @@ class IdentificationController {
                             UserProblem.UNDER_AGE,
                             "You may buy wine from 1 January of the year in which you turn 19");
                 }
-                yield Profile.of(people.identify(caller.id(), person));
+                yield people.identify(caller.id(), person).profile();
             }
             case AdultCheck.Answer.UnknownToken _ ->
                     throw ProblemException.invalid("token", "is unknown to the agency");

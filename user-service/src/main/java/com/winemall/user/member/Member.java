@@ -5,6 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.Membership;
+import com.winemall.starter.calls.api.Profile;
 import com.winemall.starter.jpa.EntityWithAssignedId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
@@ -229,6 +230,24 @@ public final class Member extends EntityWithAssignedId<UUID> {
     /// Whether the latest decision is a consent. It may still wait for a confirmed address.
     public boolean agreesToAdvertising() {
         return Boolean.TRUE.equals(advertisingAgreed);
+    }
+
+    public Profile profile() {
+        var choice = advertising();
+        return new Profile(
+                id(),
+                email,
+                name,
+                grade,
+                locale,
+                role,
+                emailConfirmed,
+                adult,
+                createdAt,
+                hasPassword() ? null : true,
+                isUnclaimed() ? true : null,
+                choice != null && choice.agreed() ? choice.decidedAt() : null,
+                groups().isEmpty() ? null : groups());
     }
 
     /// Leaves out a decision that a stranger may have made with this address.

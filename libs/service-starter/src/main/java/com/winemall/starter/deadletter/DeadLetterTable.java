@@ -10,13 +10,13 @@ import static com.winemall.starter.jdbc.SqlArrays.texts;
 import com.winemall.starter.FreshIds;
 import com.winemall.starter.deadletter.DeadLetter.Action;
 import com.winemall.starter.deadletter.DeadLetter.Status;
+import com.winemall.starter.deadletter.WaitingLettersApi.Waiting;
 import com.winemall.starter.messaging.DeadRecord;
 import com.winemall.starter.timer.KeepsRows;
 import com.winemall.starter.timer.OldRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -251,7 +251,4 @@ and not exists (select from dead_letter_action
             q = q == null || q.isBlank() ? null : q;
         }
     }
-
-    /// @param oldestAt time of the oldest one
-    record Waiting(String topic, String consumer, long waiting, Instant oldestAt) {}
 }

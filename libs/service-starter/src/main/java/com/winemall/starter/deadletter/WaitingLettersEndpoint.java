@@ -1,16 +1,14 @@
 package com.winemall.starter.deadletter;
 
-import com.winemall.starter.deadletter.DeadLetterTable.Waiting;
-import java.util.List;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/// Reports the number of waiting dead letters of each consumer, for the daily digest. The caller
-/// needs a service key.
+/// Reports the number of waiting dead letters of each consumer, for the digest. The caller needs a
+/// service key.
 @Endpoint(id = "deadletters")
 @ConditionalOnAvailableEndpoint(endpoint = WaitingLettersEndpoint.class)
-class WaitingLettersEndpoint {
+class WaitingLettersEndpoint implements WaitingLettersApi {
 
     private final DeadLetterTable table;
 
@@ -18,10 +16,9 @@ class WaitingLettersEndpoint {
         this.table = table;
     }
 
+    @Override
     @ReadOperation
     public Answer waiting() {
         return new Answer(table.waiting());
     }
-
-    public record Answer(List<Waiting> waiting) {}
 }

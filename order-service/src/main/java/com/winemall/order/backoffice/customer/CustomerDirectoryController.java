@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.Buyers.Buyer;
 import com.winemall.order.shop.MemberDirectory;
+import com.winemall.starter.calls.api.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
@@ -85,8 +86,7 @@ class CustomerDirectoryController {
                 .toList();
     }
 
-    record CustomerFilter(
-            @Nullable UUID group, MemberDirectory.@Nullable Only only, @Nullable Sort sort) {}
+    record CustomerFilter(@Nullable UUID group, @Nullable Only only, @Nullable Sort sort) {}
 
     enum Sort {
         NEWEST,

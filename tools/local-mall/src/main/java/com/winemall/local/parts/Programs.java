@@ -233,6 +233,7 @@ final class Programs {
         command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
         command.add("--winemall.messaging.instance-id=" + service.id + "-" + instance);
         command.addAll(commonSettings());
+        command.addAll(whereOthersAre(service));
         return command;
     }
 
@@ -256,43 +257,24 @@ final class Programs {
         }
         command.add("--winemall.instances.file=" + roster.file());
         command.add("--winemall.pages.fault-panel=http://localhost:" + Parts.FAULT_PANEL_PORT);
-        command.addAll(whereOthersAre());
         return command;
     }
 
     /// Addresses for calls between services, with all possible instances: callers try one after the
     /// other.
-    private static List<String> whereOthersAre() {
+    private static List<String> whereOthersAre(MallService caller) {
         List<String> settings = new ArrayList<>();
         settings.add(
                 "--winemall.tokens.keys="
                         + MallService.USER_SERVICE.everywhere("/.well-known/jwks.json"));
-        Map.of(
-                        "auditor.users",
-                        MallService.USER_SERVICE,
-                        "audit.products",
-                        MallService.PRODUCT_SERVICE,
-                        "audit.orders",
-                        MallService.ORDER_SERVICE,
-                        "audit.coupons",
-                        MallService.COUPON_SERVICE,
-                        "audit.notifications",
-                        MallService.NOTIFICATION_SERVICE,
-                        "lookups.orders",
-                        MallService.ORDER_SERVICE,
-                        "lookups.products",
-                        MallService.PRODUCT_SERVICE,
-                        "members.users",
-                        MallService.USER_SERVICE,
-                        "skus.products",
-                        MallService.PRODUCT_SERVICE)
-                .forEach((caller, service) ->
-                        settings.add("--winemall." + caller + "=" + service.everywhere("")));
+        // The gateway takes the instances from the roster instead.
+        if (caller == MallService.GATEWAY) {
+            return settings;
+        }
         for (var service : MallService.values()) {
             if (service != MallService.GATEWAY) {
-                var addresses = service.id + "=" + service.everywhere("");
-                settings.add("--winemall.dead-letter-digest.services." + addresses);
-                settings.add("--winemall.dead-letters.services." + addresses);
+                settings.add(
+                        "--winemall.services." + service.id + ".address=" + service.everywhere(""));
             }
         }
         return settings;

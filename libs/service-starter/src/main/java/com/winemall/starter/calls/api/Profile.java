@@ -1,4 +1,4 @@
-package com.winemall.user.member;
+package com.winemall.starter.calls.api;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
@@ -28,23 +28,4 @@ public record Profile(
         @Nullable Boolean passwordless,
         @Nullable Boolean unclaimed,
         @Nullable Instant advertisingConsentAt,
-        @Nullable List<CustomerGroupId> groups) {
-
-    public static Profile of(Member member) {
-        var choice = member.advertising();
-        return new Profile(
-                member.id(),
-                member.email(),
-                member.name(),
-                member.grade(),
-                member.locale(),
-                member.role(),
-                member.emailConfirmed(),
-                member.adult(),
-                member.createdAt(),
-                member.hasPassword() ? null : true,
-                member.isUnclaimed() ? true : null,
-                choice != null && choice.agreed() ? choice.decidedAt() : null,
-                member.groups().isEmpty() ? null : member.groups());
-    }
-}
+        @Nullable List<CustomerGroupId> groups) {}

@@ -1,13 +1,11 @@
-package com.winemall.notification.lookup;
+package com.winemall.starter.calls.api;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.content.NoticeMail;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param boughtBefore if true, the release admits customers who have bought before
 /// @param over true if it has ended, was closed or was called off
 /// @param calledOff the merchant's message, if the sale was cancelled
-public record Sale(
+public record SaleLookup(
         SaleId id,
         boolean release,
         String name,
@@ -35,7 +33,7 @@ public record Sale(
         boolean over,
         @Nullable String calledOff) {
 
-    public Sale {
+    public SaleLookup {
         openings = List.copyOf(openings);
     }
 
@@ -67,18 +65,6 @@ public record Sale(
     /// second before it, as in every release.
     public @Nullable Instant lotteryBefore(Instant opening) {
         return lottery.toSeconds() > 1 ? opening.minus(lottery) : null;
-    }
-
-    /// Returns null if the release admits every account.
-    public NoticeMail.@Nullable AccountLimits limits() {
-        return confirmedBefore == null && !boughtBefore
-                ? null
-                : new NoticeMail.AccountLimits(confirmedBefore, boughtBefore);
-    }
-
-    /// Returns the sale's wine as a mail shows it, at the price of the sale.
-    public NoticeMail.ShownWine shown(Wine wine) {
-        return wine.shownAt(Objects.requireNonNullElse(price, wine.price()));
     }
 
     /// The time from which a tier of customers can enter.

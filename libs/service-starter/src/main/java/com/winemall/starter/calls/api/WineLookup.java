@@ -1,0 +1,12 @@
+package com.winemall.starter.calls.api;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.ProductId;
+
+/// A wine, as product-service describes it.
+///
+/// @param price the list price of one unit, in minor units
+/// @param packSize the bottles in one unit
+/// @param forSale whether it can be ordered outside a sale
+public record WineLookup(
+        ProductId id, LocalizedText title, long price, int packSize, boolean forSale) {}
